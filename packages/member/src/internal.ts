@@ -9,7 +9,7 @@ export { type DetachedState, openDetachedState } from './replica/loop/detached-s
 export { hasRun, isMarkedForPromotion, markedForPromotion } from './state/cluster/successor.ts';
 export { ConsistentIndex } from './state/consistent-index.ts';
 export type { AppliedEntry } from './state/entry/applied-results.ts';
-export type { LoggedRequest } from './state/entry/request-envelope.ts';
+export { type LoggedRequest, unwrapRequest } from './state/entry/request-envelope.ts';
 export { quotaBytesDefault } from './state/state-options.ts';
 export { Defragmenter } from './tasks/defragmentation/defragmenter.ts';
 export type { BackupStorage, MemberBackups } from './tasks/member-backups.ts';

@@ -42,6 +42,7 @@ const rows = {
     safeFrom: { 5: 31, 6: never },
   },
   'name-not-utf8': { write: 'a user or role whose name is not UTF-8', safeFrom: { 5: never, 6: never } },
+  'v2-write': { write: 'a write to the v2 API', safeFrom: { 5: never } },
 } satisfies Record<string, UnsafeWriteRow>;
 
 export type UnsafeWrite = keyof typeof rows;

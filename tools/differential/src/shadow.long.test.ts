@@ -29,6 +29,7 @@ const maintenance = services['etcdserverpb.Maintenance'];
 
 const asRoot = { flags: ['--user=root:root'] };
 const green = { status: 0, verdict: 'no-difference', differences: [] };
+const tooFew = { status: 2, verdict: 'none', summary: expect.stringContaining('a verdict needs 99 %') };
 const compared = /comparisons?, no difference/;
 
 function programOf(release: Parameters<typeof findRealEtcd>[1]): string {
@@ -39,6 +40,18 @@ function programOf(release: Parameters<typeof findRealEtcd>[1]): string {
 /** After a restart, etcd may have forgotten tokens, and needs a leader. */
 async function logInAgain(cluster: EtcdCluster): Promise<void> {
   for (const user of ['root', 'limited']) await vi.waitFor(() => cluster.logIn(user), { timeout: 60_000 });
+}
+
+/** Adds a learner, fails to add a second one, changes the URL of the first, and removes it. */
+async function changeMembers(cluster: EtcdCluster, between: () => Promise<unknown>): Promise<void> {
+  const peerUrls = async () => [`http://127.0.0.1:${await freePort()}`];
+  const add = async () => cluster.send(members.MemberAdd, { peerUrls: await peerUrls(), isLearner: true });
+  const id = (await add()).member?.id ?? 0n;
+  await expect(add()).rejects.toThrow('too many learner');
+  await between();
+  await cluster.send(members.MemberUpdate, { id, peerUrls: await peerUrls() });
+  await between();
+  await cluster.send(members.MemberRemove, { id });
 }
 
 for (const release of ['3.5', '3.6', '3.7'] as const) {
@@ -71,6 +84,36 @@ for (const release of ['3.5', '3.6', '3.7'] as const) {
         expect(existsSync(shadow.scratch)).toBe(false);
       },
     );
+
+    it('follows changes of members, also those that etcd refuses, and asks for no hash', async () => {
+      await using cluster = await EtcdCluster.start(program, 1);
+      await using shadow = await ShadowProcess.start(cluster.etcd);
+      await changeMembers(cluster, () => shadow.says(compared).then(() => shadow.says(compared)));
+      expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject({ ...green, uncoveredEntries: 0 });
+      const metrics = await (await fetch(`${cluster.etcd.endpoint}/metrics`)).text();
+      expect(metrics.match(/^etcd_mvcc_hash(_rev)?_duration_seconds_count .*/gm)?.map((line) => line.at(-1))).toEqual([
+        '0',
+        '0',
+      ]);
+    });
+
+    if (isLong && release === '3.7')
+      it('raises no alarm and keeps the thread while many leases expire among many others', async () => {
+        await using cluster = await EtcdCluster.start(program, 1, ['--unsafe-no-fsync']);
+        const grant = async (count: number, ttl: number) => {
+          for (let done = 0; done < count; done += 100)
+            await Promise.all(Array.from({ length: 100 }, () => cluster.send(lease.LeaseGrant, { ttl })));
+        };
+        await grant(15_000, 3600);
+        await using shadow = await ShadowProcess.start(cluster.etcd);
+        await grant(25_000, 2);
+        const isOver = async () => (await cluster.send(lease.LeaseLeases, {})).leases.length === 15_000;
+        await vi.waitUntil(isOver, { timeout: 240_000, interval: 2000 });
+        const result = await shadow.result('SIGINT');
+        expect(result, shadow.stderr).toMatchObject({ ...green, uncoveredEntries: 0 });
+        expect(result.entries).toBeGreaterThanOrEqual(50_000);
+        expect(result.comparisons).toBeGreaterThan(3);
+      }, 600_000);
 
     if (isLong)
       it('leaves out entries that a new leader overwrites', async () => {
@@ -116,7 +159,7 @@ for (const release of ['3.5', '3.6', '3.7'] as const) {
         await cluster.put('after');
         const result = await shadow.result('SIGINT');
         expect(result, shadow.stderr).toMatchObject({
-          ...green,
+          ...tooFew,
           gaps: [{ reason: expect.stringContaining('lacks entry') }],
         });
         expect(result.uncoveredEntries).toBeGreaterThanOrEqual(5500);
@@ -146,7 +189,7 @@ for (const release of ['3.5', '3.6', '3.7'] as const) {
         await shadow.says(/Following the log/);
         await cluster.put('after');
         const result = await shadow.result('SIGINT');
-        expect(result, shadow.stderr).toMatchObject(green);
+        expect(result, shadow.stderr).toMatchObject(tooFew);
         expect(result.summary).toMatch(/15\d entries not covered/);
       });
   });
@@ -169,9 +212,51 @@ describe.runIf(newest)('a shadow', () => {
     await using second = await ShadowProcess.start(cluster.etcd, { flags: ['--keep'] });
     await cluster.put('second');
     const result = await second.result('SIGTERM');
-    expect(result).toMatchObject({ ...green, gaps: [{ reason: 'the shadow was restarted' }] });
+    expect(result).toMatchObject({ ...tooFew, uncoveredEntries: 1, gaps: [{ reason: 'the shadow was restarted' }] });
     expect(result.entries).toBeGreaterThan(1);
     expect(existsSync(`${second.scratch}/shadow.db`)).toBe(true);
+
+    // The time between runs does not count, here a week.
+    const path = `${second.scratch}/shadow.json`;
+    const startedAt = new Date(Date.now() - 7 * 86_400_000).toISOString();
+    writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, 'utf8')), startedAt }));
+    const startMs = performance.now();
+    await using third = await ShadowProcess.start(cluster.etcd);
+    for (let count = result.entries; count < 99; count++) await cluster.put('more');
+    const last = await third.result('SIGTERM');
+    expect(last, third.stderr).toMatchObject({ ...green, entries: 99, uncoveredEntries: 1 });
+    expect(last.summary).toMatch(/^99 entries of your cluster in \d+ (s|min)/);
+    expect(last.watchedMs - result.watchedMs).toBeGreaterThan(0);
+    expect(last.watchedMs - result.watchedMs).toBeLessThan(performance.now() - startMs);
+  });
+
+  it('keeps its report, but not its copy, if etcd is down at the end', async () => {
+    await using cluster = await EtcdCluster.start(newest, 1);
+    await using first = await ShadowProcess.start(cluster.etcd, { flags: ['--interval=1h'] });
+    await first.says(/1 comparison/, 0);
+    for (let count = 0; count < 5; count++) await cluster.put('watched');
+    await cluster.etcd.stop();
+    first.child.kill('SIGINT');
+    await first.says(/(put off[\s\S]*){2}/);
+    const summary = expect.stringContaining(`The report is kept in ${first.scratch}/shadow.json`);
+    expect(await first.result('SIGINT'), first.stderr).toMatchObject({ status: 2, entries: 5, summary });
+    expect(readdirSync(first.scratch)).toEqual(['shadow.json']);
+    cluster.etcd.restart();
+    await cluster.etcd.ready();
+    await using second = await ShadowProcess.start(cluster.etcd);
+    await Promise.all(Array.from({ length: 400 }, () => cluster.put('more')));
+    expect(await second.result('SIGINT'), second.stderr).toMatchObject({ ...green, entries: 405 });
+  });
+
+  it('refuses a learner at once', async () => {
+    await using cluster = await EtcdCluster.start(newest, 1);
+    await using learner = await MemberProcess.prepare({ kind: 'etcd', name: 'learner', program: [newest] });
+    await cluster.send(members.MemberAdd, { peerUrls: [learner.peerUrl], isLearner: true });
+    learner.start([cluster.etcd, learner], 'existing');
+    await vi.waitFor(() => cluster.send(maintenance.Status, {}, 'root', learner), 60_000);
+    await using shadow = new ShadowProcess(learner);
+    expect((await shadow.result()).status).toBe(128);
+    expect(shadow.stderr).toContain('is a learner');
   });
 
   it('gives no verdict if it ends while it cannot follow, whatever it has compared before', async () => {
@@ -330,6 +415,11 @@ describe.runIf(newest)('a shadow', () => {
     ['wrong TTL', { what: 'the lease 0000000000000005 differs' }],
     ['lost role', { what: 'the user alice differs' }],
     ['lost compaction', { what: 'etcd is compacted to 3' }],
+    ['unattached key', { key: 'planted', what: expect.stringContaining('has not attached the key to the lease') }],
+    ['undetached key', { key: 'planted', what: expect.stringContaining('has not attached the key to the lease') }],
+    ['dropped add', { what: expect.stringContaining('only etcd has the member') }],
+    ['dropped update', { what: expect.stringContaining('different peer URLs for the member') }],
+    ['dropped remove', { what: expect.stringContaining('only Quorate has the member') }],
   ] as const;
 
   it.each(isLong ? bugs : bugs.slice(0, 1))('turns red for a planted bug: %s', async (bug, difference) => {
@@ -342,6 +432,14 @@ describe.runIf(newest)('a shadow', () => {
     await cluster.send(auth.UserGrantRole, { user: 'alice', role: 'reader' });
     const revision = await cluster.put('planted');
     if (bug.endsWith('compaction')) await cluster.send(kv.Compact, { revision, physical: true });
+    if (bug.endsWith('key')) await cluster.send(kv.Put, { key: Buffer.from('planted'), lease: 5n });
+    if (bug === 'undetached key') await cluster.put('planted');
+    if (bug.startsWith('dropped')) {
+      const urls = async () => ({ peerUrls: [`http://127.0.0.1:${await freePort()}`] });
+      const id = (await cluster.send(members.MemberAdd, { ...(await urls()), isLearner: true })).member?.id ?? 0n;
+      if (bug === 'dropped update') await cluster.send(members.MemberUpdate, { id, ...(await urls()) });
+      if (bug === 'dropped remove') await cluster.send(members.MemberRemove, { id });
+    }
     if (bug === 'ignored error')
       await expect(cluster.send(kv.Put, { key: Buffer.from('planted'), lease: 6n })).rejects.toThrow();
     expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject({
@@ -435,6 +533,14 @@ const examples: Record<UnsafeWrite, { user: string; key: string; make(cluster: E
       );
     },
   },
+  'v2-write': {
+    user: '',
+    key: '/old',
+    async make({ etcd }) {
+      await fetch(`${etcd.endpoint}/v2/keys/read?quorum=true`);
+      await fetch(`${etcd.endpoint}/v2/keys/old?value=secret`, { method: 'PUT' });
+    },
+  },
 };
 
 it('the manual lists the same unsafe writes as the table', () => {
@@ -448,7 +554,7 @@ const kinds = Object.keys(examples) as UnsafeWrite[];
 
 describe.runIf(oldest)('a shadow of an outdated etcd', () => {
   it.each(isLong ? kinds : kinds.slice(0, 1))('turns red for an unsafe write: %s', async (kind) => {
-    await using cluster = await EtcdCluster.start(oldest, 1);
+    await using cluster = await EtcdCluster.start(oldest, 1, kind === 'v2-write' ? ['--enable-v2'] : undefined);
     await enableAuth(cluster);
     await using shadow = await ShadowProcess.start(cluster.etcd, asRoot);
     const { make, ...expected } = examples[kind];
@@ -458,6 +564,21 @@ describe.runIf(oldest)('a shadow of an outdated etcd', () => {
       status: 1,
       unsafeWrites: [{ kind, ...expected, isUnsafeHere: true }],
     });
+  });
+
+  it('takes no change of members for a difference, although this etcd stores some of them wrongly', async () => {
+    await using cluster = await EtcdCluster.start(oldest, 1);
+    await using shadow = await ShadowProcess.start(cluster.etcd);
+    await changeMembers(cluster, () => shadow.says(compared).then(() => shadow.says(compared)));
+    await using joiner = await MemberProcess.prepare({ kind: 'etcd', name: 'joiner', program: [oldest] });
+    const { member } = await cluster.send(members.MemberAdd, { peerUrls: [joiner.peerUrl], isLearner: true });
+    joiner.start([cluster.etcd, joiner], 'existing');
+    await vi.waitFor(() => cluster.send(members.MemberPromote, { id: member?.id ?? 0n }), {
+      timeout: 60_000,
+      interval: 500,
+    });
+    await joiner.ready();
+    expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject(green);
   });
 
   it('remembers an unsafe write after it was killed', async () => {

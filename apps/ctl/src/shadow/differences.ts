@@ -1,26 +1,44 @@
-import { isUtf8 } from 'node:buffer';
 import type { Cursor, ReadBucket, ReadTransaction } from '@quorate/bbolt';
-import type { Backend } from '@quorate/mvcc-store';
+import type { DetachedState } from '@quorate/member/internal';
 import { keyText } from '@quorate/ports/internal';
-import { AuthRole, AuthUser, isTombstoneKey, KeyValue, LeaseRecord, mainOf } from '@quorate/protocol';
+import { isTombstoneKey, KeyValue, mainOf, revisionKey, subOf } from '@quorate/protocol';
 
 /** Where etcd and Quorate differ. It never contains a value. */
 export type Difference = { readonly what: string; readonly revision: number; readonly key?: string };
 
-/** Bytes of records that are compared in one reading, so that it usually ends before etcd's next commit. */
-const readingBytesMax = 2 * 1024 ** 2;
+export class DifferenceError extends Error {
+  readonly difference: Difference;
+
+  constructor(difference: Difference) {
+    super(difference.what);
+    this.difference = difference;
+  }
+}
+
+/** How far one reading has compared the records. */
+export interface ComparedRecords {
+  /** The record to continue with; undefined at the end. */
+  readonly next?: Uint8Array;
+  readonly difference?: Difference;
+}
+
+interface RecordSpan {
+  readonly from: Uint8Array;
+  readonly to: number;
+  readonly compacted: number;
+  readonly bytesMax: number;
+}
 
 /**
- * Compares the stored versions of keys, byte for byte, from a record's key up to a revision. Returns the first
- * difference, the record to continue with, or undefined at the end. Releases of etcd differ in which deletions they
- * keep up to `compacted`, and no hash includes those.
+ * Compares the stored versions of keys, byte for byte, from a record's key up to a revision, and checks that their keys
+ * are attached to the leases that they name. Releases of etcd differ in which deletions they keep up to `compacted`.
  */
 export function compareRecords(
   etcd: ReadTransaction,
-  own: Backend,
-  { from, to, compacted }: { readonly from: Uint8Array; readonly to: number; readonly compacted: number },
-): Difference | Uint8Array | undefined {
-  const [theirs, ours] = [(etcd.bucket('key') as ReadBucket).cursor(), own.bucket('key').cursor()];
+  own: DetachedState['state'],
+  { from, to, compacted, bytesMax }: RecordSpan,
+): ComparedRecords {
+  const [theirs, ours] = [(etcd.bucket('key') as ReadBucket).cursor(), own.backend.bucket('key').cursor()];
   const keyAt = (cursor: Cursor, isThere: boolean) => {
     for (let isMore = isThere; isMore && mainOf(cursor.key) <= to; isMore = cursor.next()) {
       const { key } = cursor;
@@ -32,75 +50,24 @@ export function compareRecords(
   for (let bytes = 0; a || b; [a, b] = [keyAt(theirs, theirs.next()), keyAt(ours, ours.next())]) {
     const order = a && b ? Buffer.compare(a, b) : a ? -1 : 1;
     const { key, value = key } = order <= 0 ? theirs : ours;
-    if (order !== 0 || Buffer.compare(value, ours.value as Uint8Array) !== 0) {
-      const what =
-        order === 0
-          ? 'etcd and Quorate stored different changes'
-          : `only ${order < 0 ? 'etcd' : 'Quorate'} has a change`;
-      return { what, revision: mainOf(key), key: keyText(KeyValue.decode(value).key) };
-    }
-    if (bytes > readingBytesMax) return Uint8Array.from(key);
+    const [revision, sub, record] = [mainOf(key), subOf(key), KeyValue.decode(value)];
+    const differs = (what: string) => ({ difference: { what, revision, key: keyText(record.key) } });
+    if (order !== 0) return differs(`only ${order < 0 ? 'etcd' : 'Quorate'} has a change`);
+    if (Buffer.compare(value, ours.value as Uint8Array) !== 0)
+      return differs('etcd and Quorate stored different changes');
+    if (!isAttached(record, own)) return differs('Quorate has not attached the key to the lease that etcd has stored');
+    if (bytes > bytesMax) return { next: revisionKey(revision, sub) };
     bytes += key.length + value.length;
   }
-  return undefined;
+  return {};
 }
 
-const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString('hex');
-
-/** For each bucket: what an entry is called, and the part of its value that must be the same on all members. */
-const buckets = {
-  lease: { noun: 'lease', describe: (value) => String(LeaseRecord.decode(value).ttl) },
-  authUsers: {
-    noun: 'user',
-    describe(value) {
-      const { password, roles, options } = AuthUser.decode(value);
-      return JSON.stringify([hex(password), roles.toSorted(), options?.noPassword ?? false]);
-    },
-  },
-  authRoles: {
-    noun: 'role',
-    describe: (value) =>
-      AuthRole.decode(value)
-        .keyPermission.map(({ permType, key, rangeEnd }) => `${permType} ${hex(key)} ${hex(rangeEnd)}`)
-        .sort()
-        .join(),
-  },
-  auth: { noun: 'setting', describe: hex },
-  alarm: { noun: 'alarm', describe: hex },
-} satisfies Record<string, { noun: string; describe(value: Uint8Array): string }>;
-
-/** Leases, users, roles and alarms, by names such as `user alice`. */
-export type Tables = ReadonlyMap<string, string>;
-
-export function readTables(database: { bucket(name: keyof typeof buckets): ReadBucket | undefined }): Tables {
-  const tables = new Map<string, string>();
-  for (const name of Object.keys(buckets) as (keyof typeof buckets)[]) {
-    const { noun, describe } = buckets[name];
-    database.bucket(name)?.forEach((key, value = key) => {
-      const isText = name.startsWith('auth');
-      // A record with such a name cannot be decoded.
-      tables.set(`${noun} ${isText ? keyText(key) : hex(key)}`, isText && !isUtf8(key) ? '' : describe(value));
-    });
-  }
-  return tables;
-}
-
-/** One and a half of etcd's longest election timeout, in seconds. It raises shorter TTLs to that share of its own. */
-const leastTtlMax = 75;
-
-/** One number for all TTLs that etcd always raises, and one for all that it never does. */
-export const shortTtlOf = (ttl: number) => Math.min(Math.max(ttl, 0), leastTtlMax);
-
-/** Says what differs first; undefined if nothing does. `askedTtls` has the `shortTtlOf` each grant in the log. */
-export function compareTables(theirs: Tables, ours: Tables, askedTtls: ReadonlySet<number>): string | undefined {
-  let leastTtl = leastTtlMax;
-  for (const [name, ttl] of theirs) if (name.startsWith('lease ')) leastTtl = Math.min(leastTtl, Number(ttl));
-  for (const [name, value] of theirs) {
-    const own = ours.get(name);
-    if (own === undefined) return `only etcd has the ${name}`;
-    const isRaised = name.startsWith('lease ') && Number(value) === leastTtl && Number(own) < leastTtl;
-    if (own !== value && !(isRaised && askedTtls.has(shortTtlOf(Number(own))))) return `the ${name} differs`;
-  }
-  const surplus = [...ours.keys()].find((name) => !theirs.has(name));
-  return surplus && `only Quorate has the ${surplus}`;
+/** Whether the key of a record belongs to the lease of its newest version. Bugs of etcd have left keys without one. */
+function isAttached(record: KeyValue, { lessor, store }: DetachedState['state']): boolean {
+  const key = Buffer.from(record.key).toString('latin1');
+  const attached = lessor.leaseOf(key);
+  if (attached === 0n && record.lease === 0n) return true;
+  const newest = store.keyAt(key, store.revision);
+  const lease = newest ? KeyValue.decode(newest).lease : 0n;
+  return attached === (lessor.has(lease) ? lease : 0n);
 }

@@ -1,7 +1,8 @@
-import { DatabaseError, type ReadTransaction } from '@quorate/bbolt';
+import { setTimeout as wait } from 'node:timers/promises';
+import type { ReadTransaction } from '@quorate/bbolt';
 import { peekAtDatabase } from '@quorate/bbolt/internal';
 import { ConsistentIndex } from '@quorate/member/internal';
-import type { Disk } from '@quorate/ports';
+import { NodeDisk } from '@quorate/node-ports';
 import { mainOf } from '@quorate/protocol';
 import { readCompactMarks } from '@quorate/protocol/internal';
 
@@ -15,35 +16,39 @@ export interface Position {
   readonly isCompacting: boolean;
 }
 
-/** What was read of etcd's database. Unless it is certain, etcd may have overwritten pages meanwhile. */
-export interface Reading<Value> {
-  readonly position: Position;
-  readonly value: Value;
-  readonly isCertain: boolean;
-}
+/** Takes what it needs from etcd's database. `share`, at most 1, is the part of the usual amount to take. */
+export type Read<Value> = (transaction: ReadTransaction, position: Position, share: number) => Value;
 
-/** Under load, etcd commits every 10 to 100 ms, and a reading takes one to ten. */
-const attemptsMax = 50;
+/** After this many readings in a row that etcd has overtaken, the shadow pauses for as many milliseconds. */
+const attemptsAtOnce = 10;
+
+/** Readings in a row that fail although etcd has not overtaken them, as when it replaces the file. */
+const failuresMax = 50;
+
+const disk = new NodeDisk();
 
 /**
  * Reads the database of a running etcd from its file. Unlike its API, that tells the exact entry to which leases, users
- * and roles belong, and puts no request into its log. The position is always certain.
+ * and roles belong, and puts no request into its log. Once etcd has committed again, it may overwrite the pages that are
+ * being read, and it does so in the same way again and again. So only a reading that ends before that commit counts,
+ * and each further attempt takes half as much. While leases expire, etcd commits for each one.
  */
 export async function readEtcd<Value>(
-  disk: Disk,
-  path: string,
-  read: (transaction: ReadTransaction, position: Position) => Value,
-): Promise<Reading<Value>> {
-  for (let attempt = 1; ; attempt++) {
+  { databasePath, ended }: { readonly databasePath: string; readonly ended?: AbortSignal },
+  read: Read<Value>,
+): Promise<{ readonly position: Position; readonly value: Value }> {
+  for (let [attempt, failures] = [0, 0]; ; ended?.throwIfAborted()) {
+    const share = 2 ** -Math.min(attempt++, attemptsAtOnce);
     try {
-      return await peekAtDatabase(disk, path, async (transaction, isUnchanged) => {
+      const reading = await peekAtDatabase(disk, databasePath, (transaction) => {
         const position = positionOf(transaction);
-        if (!(await isUnchanged())) throw new DatabaseError('corrupt', `${path} changes too fast to be read`);
-        return { position, value: read(transaction, position), isCertain: await isUnchanged() };
+        return { position, value: read(transaction, position, share) };
       });
+      if (reading) return reading;
     } catch (error) {
-      if (attempt === attemptsMax) throw error;
+      if (++failures === failuresMax) throw error;
     }
+    if (attempt % attemptsAtOnce === 0) await wait(attemptsAtOnce);
   }
 }
 

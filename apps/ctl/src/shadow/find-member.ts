@@ -6,7 +6,7 @@ import { hexId, parseVersion, type SemanticVersion, services } from '@quorate/pr
 import { decodeLogIdentity } from '@quorate/snapshot/internal';
 import { metadataOf } from '@quorate/wal/internal';
 
-const statusMsMax = 10_000;
+export const statusMsMax = 10_000;
 
 /** The endpoint of the member that writes this log. */
 export async function findMember(
@@ -20,12 +20,14 @@ export async function findMember(
   const { nodeId, clusterId } = decodeLogIdentity(metadata);
   const ask = async (endpoint: string) => {
     const options = { endpoint, timeoutMs: statusMsMax };
-    const { header, dbSize, leader, version: text } = await client.maintenance.status(options);
+    const { header, dbSize, leader, isLearner, version: text } = await client.maintenance.status(options);
     if (header?.memberId !== nodeId || header.clusterId !== clusterId) {
       throw badArguments(`${endpoint} is not the member that writes ${walDirectory}: name that one in --endpoints`);
     }
     const version = parseVersion(text) as SemanticVersion;
     if (!(version?.minor >= 5)) throw badArguments(`${endpoint} runs etcd ${text}: a shadow needs 3.5 or newer`);
+    if (isLearner)
+      throw badArguments(`${endpoint} is a learner, which refuses most calls: run the shadow beside a voter`);
     const { Status } = services['quoratepb.Build'];
     const isQuorate = await transport.unary(Status, Status.request.create(), 'read', options).then(
       () => true,

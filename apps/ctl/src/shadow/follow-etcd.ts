@@ -4,20 +4,23 @@ import { NodeDisk } from '@quorate/node-ports';
 import { DiskError } from '@quorate/ports';
 import { exponentialBackoffMs } from '@quorate/protocol/internal';
 import { saveDatabaseSnapshot, verifyDatabaseSnapshot } from '@quorate/snapshot';
+import { DifferenceError } from './differences.ts';
 import { readEtcd } from './etcd-files.ts';
-import { DifferenceError, Follower, type Run } from './follower.ts';
+import { Follower } from './follower.ts';
+import { Replay } from './replay.ts';
 import { differenceText, listedMax } from './report.ts';
+import type { Run } from './run.ts';
 import { whyStale } from './stale-files.ts';
 
-/** The first pause before another snapshot, in milliseconds. It doubles up to the interval of hashes, or a day. */
+/** The first pause before another snapshot, in milliseconds. It doubles up to the interval of comparisons, or a day. */
 const retryMs = 500;
 const retryMsMax = 86_400_000;
 
 /**
  * Follows etcd until the run stops or a difference is found. Begins again from a snapshot if it has lost the thread, or
- * if an unsafe write may explain the difference.
+ * if an unsafe write may explain the difference. Resolves with why the last comparison is missing, if it is.
  */
-export async function followEtcd(run: Run): Promise<void> {
+export async function followEtcd(run: Run): Promise<string | undefined> {
   const { report, progress, stopping, ended, scratch, say } = run;
   const leaveOut = (toIndex: number, reason: string) => {
     if (report.index > 0 && toIndex > report.index) {
@@ -34,13 +37,13 @@ export async function followEtcd(run: Run): Promise<void> {
   let [reason, snapshots, hasBegun, lastMessage] = ['the shadow was restarted', 0, false, ''];
   while (!stopping.aborted && !ended.aborted) {
     const [startMs, unsafeBefore, reachedIndex] = [performance.now(), report.unsafeWriteCount, progress.index];
-    let follower: Follower | undefined;
+    let replay: Replay | undefined;
     let pauseMs = retryMs;
     try {
       const { dbSize } = await run.checkMember();
       await requireLiveFiles();
       pauseMs = exponentialBackoffMs(++snapshots, retryMs, run.intervalMs);
-      follower = await openSnapshot(run, dbSize);
+      replay = await openSnapshot(run, dbSize);
       hasBegun = true;
       const lastIndex = Math.max(report.index, reachedIndex);
       if (progress.index < lastIndex) {
@@ -54,8 +57,9 @@ export async function followEtcd(run: Run): Promise<void> {
       say(`Following the log after entry ${progress.index}`);
       reason = 'the shadow ended before it had compared them';
       // This resolves after the last comparison. What etcd has written since came after the end.
-      await follower.follow();
-      return await requireLiveFiles();
+      await new Follower(run, replay).follow();
+      await requireLiveFiles();
+      return undefined;
     } catch (error) {
       const { message } = error as Error;
       if (error instanceof DifferenceError) {
@@ -72,19 +76,18 @@ export async function followEtcd(run: Run): Promise<void> {
         }
         reason = 'a difference was found';
         if (report.unsafeWriteCount === unsafeBefore) break;
-      } else if (ended.aborted || (stopping.aborted && !follower)) break;
+      } else if (ended.aborted || (stopping.aborted && !replay)) break;
       else if (!hasBegun) run.giveUp(message);
-      else if (follower || message !== lastMessage)
-        say(`${follower ? 'Lost the thread' : 'Waiting for etcd'}: ${message}`);
-      if (follower && !(error instanceof DifferenceError)) reason = message;
+      else if (replay || message !== lastMessage) say(`${replay ? 'Lost the thread' : 'Waiting for etcd'}: ${message}`);
+      if (replay && !(error instanceof DifferenceError)) reason = message;
       lastMessage = message;
     } finally {
       scratch.save(report);
-      await follower?.close().catch(() => {});
+      await replay?.close().catch(() => {});
     }
     if (performance.now() - startMs > run.intervalMs) [snapshots, pauseMs] = [0, retryMs];
     progress.doing = 'Waiting to begin again';
-    const reading = await readEtcd(new NodeDisk(), run.databasePath, () => {}).catch(() => undefined);
+    const reading = await readEtcd({ databasePath: run.databasePath }, () => {}).catch(() => undefined);
     progress.etcdIndex = reading?.position.index ?? progress.etcdIndex;
     await wait(Math.min(pauseMs, retryMsMax), undefined, { signal: AbortSignal.any([stopping, ended]) }).catch(
       () => {},
@@ -92,11 +95,11 @@ export async function followEtcd(run: Run): Promise<void> {
   }
   if (hasBegun) leaveOut(Math.max(report.index, progress.etcdIndex), reason);
   // Earlier comparisons say nothing about a time in which it was blind.
-  if (report.differenceCount === 0)
-    run.giveUp(`it ended without a last comparison${lastMessage && `: ${lastMessage}`}`);
+  if (report.differenceCount > 0) return undefined;
+  return `it ended without a last comparison${lastMessage && `: ${lastMessage}`}`;
 }
 
-async function openSnapshot(run: Run, sizeBytes: number): Promise<Follower> {
+async function openSnapshot(run: Run, sizeBytes: number): Promise<Replay> {
   const { client, endpoint, scratch, progress } = run;
   const [disk, path] = [new NodeDisk(), scratch.databasePath];
   const signal = AbortSignal.any([run.stopping, run.ended]);
@@ -110,7 +113,7 @@ async function openSnapshot(run: Run, sizeBytes: number): Promise<Follower> {
   }
   await saveDatabaseSnapshot(disk, path, blobs());
   await truncate(path, (await verifyDatabaseSnapshot(disk, path)).databaseBytes);
-  return Follower.open(run).catch((error: Error) => {
+  return Replay.open(run).catch((error: Error) => {
     if (error instanceof DiskError || error.cause instanceof DiskError || signal.aborted) throw error;
     throw new DifferenceError({ what: `Quorate cannot open etcd's snapshot: ${error.message}`, revision: 0 });
   });

@@ -1,229 +1,114 @@
-import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises';
-import type { EtcdClient } from '@quorate/client';
-import { type DetachedState, openDetachedState } from '@quorate/member/internal';
-import { NodeClock, NodeDisk, NodeRandom } from '@quorate/node-ports';
-import { DiskError } from '@quorate/ports';
-import { type Entry, mainOf, revisionKey } from '@quorate/protocol';
-import { exponentialBackoffMs, patientHashMs, readCompactMarks, unlessAborted } from '@quorate/protocol/internal';
-import { Sharing } from '@quorate/sharing';
-import type { SnapshotPosition } from '@quorate/wal';
-import { committedEntries } from '@quorate/wal/internal';
-import { compareRecords, compareTables, type Difference, readTables, shortTtlOf } from './differences.ts';
-import { type Position, type Reading, readEtcd } from './etcd-files.ts';
-import type { Progress, Report } from './report.ts';
-import type { ScratchFolder } from './scratch-folder.ts';
-import { type OnUnsafeWrite, UnsafeWriteFinder } from './unsafe-write-finder.ts';
+import { setTimeout as wait } from 'node:timers/promises';
+import { mainOf, revisionKey } from '@quorate/protocol';
+import { exponentialBackoffMs, readCompactMarks } from '@quorate/protocol/internal';
+import { type ComparedRecords, compareRecords, type Difference, DifferenceError } from './differences.ts';
+import { type Position, type Read, readEtcd } from './etcd-files.ts';
+import { statusMsMax } from './find-member.ts';
+import { compareMembers, readMembers } from './members.ts';
+import type { Replay } from './replay.ts';
+import { sentenceOf } from './report.ts';
+import type { Run } from './run.ts';
+import { compareRows, readRows, type Table, tableNames } from './tables.ts';
 
-/** In milliseconds: how often etcd's database is read, and how often leases, users and roles are compared. */
+/** In milliseconds: how often etcd's database is read, and how often leases, users, roles and members are compared. */
 const pollMs = 200;
 const tablesMs = 10_000;
-/** For how long the log may lack entries that the database has, in milliseconds. */
-const logLagMsMax = 5000;
 /** How long to wait at the end for etcd to commit its last writes, in milliseconds. It usually takes 100. */
 const commitMsMax = 1500;
 /** etcd can commit in the middle of an entry, so what that could explain must be seen this many times in a row. */
 const sightingsMin = 5;
-
-/** What all followers of one run share. */
-export interface Run {
-  readonly client: EtcdClient;
-  readonly endpoint: string;
-  readonly databasePath: string;
-  readonly walDirectory: string;
-  readonly scratch: ScratchFolder;
-  readonly intervalMs: number;
-  readonly memoryBytesMax: number;
-  readonly report: Report;
-  readonly progress: Progress;
-  /** Asks for a last comparison. */
-  readonly stopping: AbortSignal;
-  /** Ends everything at once. */
-  readonly ended: AbortSignal;
-  /** When the next hash is due, by `performance.now()`. */
-  hashDueMs: number;
-  /** Rejects unless the member responds, owns the files and runs etcd. */
-  readonly checkMember: () => Promise<{ readonly dbSize: number; readonly hasLeader: boolean }>;
-  readonly giveUp: (reason: string) => void;
-  readonly say: (line: string) => void;
-  readonly onCompared: (index: number) => void;
-  readonly onUnsafeWrite: OnUnsafeWrite;
-}
-
-export class DifferenceError extends Error {
-  readonly difference: Difference;
-
-  constructor(difference: Difference) {
-    super(difference.what);
-    this.difference = difference;
-  }
-}
-
-const disk = new NodeDisk();
+/** What one reading takes in, so that it usually ends before etcd's next commit. */
+const readingBytesMax = 2 * 1024 ** 2;
+const readingRowsMax = 1000;
 
 /**
- * Applies etcd's log to a snapshot, in steps. Each step ends at the entry where etcd's database stands, so that both
- * must then hold the same. Methods reject with a DifferenceError, or with another error if they have lost the thread.
+ * Compares a replay with etcd's database, in steps. Each step applies the log up to the entry where that database
+ * stands, so that both must then hold the same. All is read from etcd's files, for which etcd does no work. Methods
+ * reject with a DifferenceError, or with another error if they have lost the thread.
  */
 export class Follower {
   readonly #run: Run;
-  readonly #own: DetachedState;
-  readonly #finder: UnsafeWriteFinder;
-  readonly #log: AsyncGenerator<Entry[], void>;
-  readonly #askedTtls = new Set<number>();
-  #target: SnapshotPosition = { index: 0, term: 0 };
-  /** Committed entries that were read, and lie beyond the target. */
-  #unapplied: Entry[] = [];
+  readonly #own: Replay;
   /** Up to here, the stored versions of keys are compared. */
   #revision: number;
+  /** Up to here, by `performance.now()`, the report has the time that this follower has watched. */
+  #countedMs = performance.now();
   #tablesDueMs = 0;
-  #doubt: { readonly difference: Difference; sightings: number } | undefined;
-  /** What differed in the last reading of the tables. */
-  #inTables: string | undefined;
-  #isHashing = false;
-  #isClosed = false;
-  #hashFailures = 0;
-  #comparedIndex = 0;
-  #differingHash: Difference | undefined;
+  #skipsMembers = false;
 
-  private constructor(run: Run, own: DetachedState) {
-    const { consistentIndex, store } = own.state;
+  constructor(run: Run, own: Replay) {
     this.#run = run;
     this.#own = own;
-    this.#finder = new UnsafeWriteFinder(own, run.onUnsafeWrite);
-    this.#log = committedEntries(disk, run.walDirectory, consistentIndex.index + 1, () => this.#target);
-    this.#revision = store.revision;
-    run.progress.index = consistentIndex.index;
-  }
-
-  /** Opens the snapshot in the scratch folder. */
-  static async open(run: Run): Promise<Follower> {
-    const clock = new NodeClock();
-    const opening = openDetachedState(run.scratch.databasePath, {
-      clock,
-      disk,
-      random: new NodeRandom(),
-      sharing: new Sharing({ clock, processBytes: run.memoryBytesMax }),
-      fail: (error) => run.giveUp(`cannot write the scratch database: ${(error as Error).message}`),
-      onRequest(logged, index, error) {
-        if (logged.kind === 'leaseGrant') follower.#askedTtls.add(shortTtlOf(logged.request.ttl));
-        follower.#finder.request(logged, index, error);
-      },
-      onMemberChanged: ({ kind }, { isLearner }) => kind === 'add' && isLearner && follower.#finder.learner(),
-    });
-    const follower: Follower = new Follower(run, await unlessAborted(opening, run.ended));
-    return follower;
+    this.#revision = own.state.store.revision;
   }
 
   /** Follows until the run is stopped, and then until all that etcd had applied by then is compared. */
-  follow(): Promise<void> {
-    return this.#follow().catch((error: unknown) => {
-      // A hash that differs counts even if the key can no longer be found.
-      throw this.#differingHash && !(error instanceof DifferenceError)
-        ? new DifferenceError(this.#differingHash)
-        : error;
-    });
+  async follow(): Promise<void> {
+    const { stopping, intervalMs } = this.#run;
+    for (let [dueMs, attempts, sinceMs] = [0, 0, 0]; !stopping.aborted; await this.#pause(pollMs)) {
+      await this.#keepUp();
+      if (performance.now() < dueMs) continue;
+      if (attempts === 0) {
+        sinceMs = performance.now();
+        if (!(await this.#compareAll(stopping))) break;
+      }
+      attempts = (await this.#confirm(sinceMs)) ? 0 : attempts + 1;
+      dueMs = performance.now() + (attempts === 0 ? intervalMs : this.#backoffMs(attempts));
+    }
+    await this.#finish();
   }
 
-  async #follow(): Promise<void> {
-    const { client, endpoint, stopping, ended, progress } = this.#run;
-    while (!stopping.aborted) await this.#step();
-    progress.doing = 'Comparing for the last time';
-    const { raftAppliedIndex: index, raftTerm: term } = await client.maintenance.status({ endpoint, signal: ended });
-    const untilMs = performance.now() + commitMsMax;
-    do await this.#step();
-    while (progress.index < index && performance.now() < untilMs);
-    const lastIndex = progress.index;
-    // Also without new entries, which a member that is cut off does not get.
-    [this.#hashFailures, this.#comparedIndex] = [0, -1];
-    while (this.#comparedIndex < lastIndex || this.#doubt || this.#differingHash) {
-      if (this.#hashFailures === 0) this.#run.hashDueMs = 0;
-      await this.#step();
-    }
-    // Entries that etcd has refused reach its database only with a later write.
+  async #finish(): Promise<void> {
+    const { client, endpoint, ended: signal, progress, report } = this.#run;
     const { store } = this.#own.state;
-    await this.#applyUpTo({ index, term });
-    const { revision = store.revision } = (await client.maintenance.status({ endpoint, signal: ended })).header ?? {};
-    if (revision >= store.revision) return;
-    const difference = await this.#compareRecords(store.revision);
-    if (difference) throw new DifferenceError(difference);
+    const ask = () => client.maintenance.status({ endpoint, signal, timeoutMs: statusMsMax });
+    progress.doing = 'Comparing for the last time';
+    for (let attempt = 1; ; await this.#pause(this.#backoffMs(attempt++))) {
+      const sinceMs = performance.now();
+      const status = await ask().catch((error: Error) => this.#putOff(error.message));
+      const untilMs = performance.now() + commitMsMax;
+      await this.#step(() => {});
+      while (status && progress.index < status.raftAppliedIndex && performance.now() < untilMs) {
+        await this.#pause(pollMs);
+        await this.#step(() => {});
+      }
+      // Also while etcd is down, so that the next run need not count these entries as not covered.
+      if (attempt === 1 || report.index < progress.index) await this.#compareAll();
+      if (!status || !(await this.#confirm(sinceMs))) continue;
+      // Entries that etcd has refused reach its database only with a later write.
+      await this.#own.applyUpTo({ index: status.raftAppliedIndex, term: status.raftTerm });
+      const { revision = store.revision } = (await ask()).header ?? {};
+      const difference = revision < store.revision && (await this.#compareNewRecords(store.revision));
+      if (difference) throw new DifferenceError(difference);
+      return;
+    }
   }
 
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    await this.#log.return();
-    await this.#own.state.close();
+  /** Compares the new records, and the tables if they are due. */
+  async #keepUp(): Promise<void> {
+    await this.#step(() => {});
+    if (performance.now() < this.#tablesDueMs) return;
+    // It gives up if Quorate has taken over the files.
+    this.#run.checkMember().catch(() => {});
+    await this.#compareTables();
   }
 
-  async #step(): Promise<void> {
-    const run = this.#run;
+  /** Resolves with what was read of etcd's database, once the replay is at the same entry and has the same keys. */
+  async #step<Value>(read: Read<Value>): Promise<Value> {
     const { state } = this.#own;
-    const startMs = performance.now();
-    const isHashDue = !this.#isHashing && !this.#differingHash && startMs >= run.hashDueMs;
-    const needsTables = isHashDue || this.#doubt !== undefined || startMs >= this.#tablesDueMs;
-    const { position, value, isCertain } = await readEtcd(
-      disk,
-      run.databasePath,
-      (etcd) => needsTables && readTables(etcd),
-    );
-    if (position.index < state.consistentIndex.index) throw new Error("etcd's database has gone back");
-    run.progress.etcdIndex = position.index;
-    await this.#applyUpTo(position);
-    const { revision } = state.store;
-    if (this.#differingHash) {
-      const difference = await this.#compareRecords(revision, true);
-      throw new DifferenceError(difference ?? this.#differingHash);
-    }
-    const inRecords = await this.#compareRecords(Math.max(revision, position.revision));
-    if (inRecords && inRecords.revision <= Math.min(revision, position.revision)) throw new DifferenceError(inRecords);
-    const inTables = value && compareTables(value, readTables(state.backend), this.#askedTtls);
-    // Under load, no reading of many leases ends before etcd's next commit. A torn one does not repeat itself.
-    const isRepeated = inTables === this.#inTables;
-    if (value) this.#inTables = inTables || undefined;
-    const what = this.#compareRevisions(position) ?? ((isCertain || isRepeated) && inTables);
-    const difference = inRecords ?? (what ? { what, revision } : undefined);
-    if (difference) {
-      this.#doubt ??= { difference, sightings: 0 };
-      if (++this.#doubt.sightings >= sightingsMin) throw new DifferenceError(this.#doubt.difference);
-    } else if (value && !inTables) {
-      this.#doubt = undefined;
-      this.#tablesDueMs = startMs + tablesMs;
-      // It gives up if Quorate has taken over the files.
-      run.checkMember().catch(() => {});
-      const { scheduled, finished } = readCompactMarks(state.backend);
-      if (isHashDue && !position.isCompacting && scheduled === finished) void this.#compareHashes(position);
-    }
-    await wait(Math.max(0, startMs + pollMs - performance.now()), undefined, { signal: run.ended });
-  }
-
-  async #applyUpTo(target: SnapshotPosition): Promise<void> {
-    const { state, applier } = this.#own;
-    const { ended, progress, giveUp } = this.#run;
-    this.#target = target;
-    for (let readMs = performance.now(); state.consistentIndex.index < target.index; ended.throwIfAborted()) {
-      if (this.#unapplied.length === 0) {
-        const { done, value } = await this.#log.next();
-        if (done || (value.length === 0 && performance.now() - readMs > logLagMsMax)) {
-          throw new Error(
-            `etcd's log lacks entry ${progress.index + 1}, as after a purge or a snapshot from the leader`,
-          );
-        }
-        if (value.length === 0) await wait(pollMs);
-        this.#unapplied = value;
-      }
-      const entries = this.#unapplied.splice(0, target.index - state.consistentIndex.index);
-      if (entries.length === 0) continue;
-      for (let room = state.roomForChanges(); room; room = state.roomForChanges()) await room;
-      try {
-        for (const entry of entries) this.#finder.entry(entry);
-        while (!applier.apply(entries)) await nextTurn();
-      } catch (error) {
-        if (error instanceof DiskError) giveUp(error.message);
-        ended.throwIfAborted();
-        const what = `Quorate cannot apply entry ${state.consistentIndex.index + 1}: ${(error as Error).message}`;
-        throw new DifferenceError({ what, revision: state.store.revision });
-      }
-      progress.index = state.consistentIndex.index;
-      readMs = performance.now();
+    for (let sightings = 1; ; sightings++) {
+      const { position, value } = await readEtcd(this.#run, read);
+      if (position.index < state.consistentIndex.index) throw new Error("etcd's database has gone back");
+      this.#run.progress.etcdIndex = position.index;
+      await this.#own.applyUpTo(position);
+      const { revision } = state.store;
+      const inRecords = await this.#compareNewRecords(Math.max(revision, position.revision));
+      const what = this.#compareRevisions(position);
+      const difference = inRecords ?? (what && { what, revision });
+      if (!difference) return value;
+      const isFinal = inRecords && inRecords.revision <= Math.min(revision, position.revision);
+      if (isFinal || sightings === sightingsMin) throw new DifferenceError(difference);
+      await this.#pause(pollMs);
     }
   }
 
@@ -233,73 +118,134 @@ export class Follower {
     return compacted === Math.max(0, store.compactRevision) ? undefined : `etcd is compacted to ${compacted}`;
   }
 
-  /** Compares the revisions since the last call. `isWhole`: all, and what both have kept of compacted ones. */
-  async #compareRecords(to: number, isWhole = false): Promise<Difference | undefined> {
-    const { backend, store } = this.#own.state;
-    const { databasePath, ended, report } = this.#run;
-    for (let from = revisionKey(isWhole ? 0 : this.#revision + 1, 0); mainOf(from) <= to; ended.throwIfAborted()) {
-      let skipped = 0;
-      const { value, isCertain }: Reading<ReturnType<typeof compareRecords>> = await readEtcd(
-        disk,
-        databasePath,
-        (etcd, position) => {
-          const compacted = Math.max(position.compacted, store.compactRevision);
-          const isSwept = isWhole && !position.isCompacting && readCompactMarks(backend).finished === compacted;
-          skipped = isSwept ? 0 : Math.max(0, Math.min(compacted, to) + 1 - mainOf(from));
-          return compareRecords(etcd, backend, { from: skipped ? revisionKey(compacted + 1, 0) : from, to, compacted });
-        },
-      );
-      if (value && 'what' in value) {
-        if (isCertain) return value;
-        continue;
-      }
-      if (!isWhole) report.compactedRevisions += skipped;
-      from = value ?? revisionKey(to + 1, 0);
+  /** Compares the revisions since the last call, unless they are compacted. */
+  async #compareNewRecords(to: number): Promise<Difference | undefined> {
+    const { state } = this.#own;
+    for (let from = revisionKey(this.#revision + 1, 0); mainOf(from) <= to; ) {
+      const { value } = await readEtcd(this.#run, (etcd, position, share) => {
+        const compacted = Math.max(position.compacted, state.store.compactRevision);
+        const skipped = Math.max(0, Math.min(compacted, to) + 1 - mainOf(from));
+        const start = skipped ? revisionKey(compacted + 1, 0) : from;
+        const bytesMax = share * readingBytesMax;
+        return { skipped, ...compareRecords(etcd, state, { from: start, to, compacted, bytesMax }) };
+      });
+      if (value.difference) return value.difference;
+      this.#run.report.compactedRevisions += value.skipped;
+      from = value.next ?? revisionKey(to + 1, 0);
       this.#revision = Math.max(this.#revision, mainOf(from) - 1);
     }
     return undefined;
   }
 
-  /** Entries are applied meanwhile, or else etcd might purge them first. */
-  async #compareHashes({ index, revision, compacted }: Position): Promise<void> {
-    const run = this.#run;
-    const { client, endpoint, ended: signal, intervalMs } = run;
-    const { store } = this.#own.state;
-    // For the revision of a compaction, a member may return the hash that it took then, which follows other rules.
-    const asked = revision > compacted && store.keyCount > 0 ? revision : 0;
-    this.#isHashing = true;
-    try {
-      const [theirs, ours] = await Promise.all([
-        client.maintenance.hashKv(asked, { endpoint, signal, timeoutMs: patientHashMs }),
-        store.hashKv(asked),
-      ]);
-      const isSame =
-        theirs.compactRevision === ours.compactRevision && (asked || theirs.header?.revision) === ours.hashRevision;
-      if (!isSame) throw new Error('etcd has moved on meanwhile');
-      if (theirs.hash !== ours.hash) this.#differingHash = { what: 'the hashes of the keys differ', revision };
-      else if (await this.#awaitLeader()) run.onCompared(index);
-      [this.#hashFailures, this.#comparedIndex] = [0, index];
-      run.hashDueMs = performance.now() + intervalMs;
-    } catch (error) {
-      run.hashDueMs = performance.now() + exponentialBackoffMs(++this.#hashFailures, pollMs, intervalMs);
-      if (!this.#isClosed) run.say(`The comparison is put off: ${(error as Error).message}`);
-    } finally {
-      this.#isHashing = false;
+  /**
+   * Compares all tables and records, and then counts the entries up to its beginning as covered. Entries are applied
+   * meanwhile, or else etcd might purge them first. With `stopping`, it rests half the time, and may end early: then
+   * it resolves with false.
+   */
+  async #compareAll(stopping?: AbortSignal): Promise<boolean> {
+    const { report, progress, scratch } = this.#run;
+    const { state } = this.#own;
+    const [{ index }, to] = [progress, state.store.revision];
+    await this.#compareTables();
+    for (let from: Uint8Array | undefined = revisionKey(0, 0); from !== undefined; await this.#keepUp()) {
+      if (stopping?.aborted) return false;
+      const start: Uint8Array = from;
+      const startMs = performance.now();
+      const { value }: { value: ComparedRecords | undefined } = await readEtcd(
+        this.#run,
+        (etcd, { compacted, isCompacting }, share) => {
+          const { scheduled = 0, finished = 0 } = readCompactMarks(state.backend);
+          const isSwept = !isCompacting && scheduled <= finished && finished === compacted;
+          if (!isSwept && mainOf(start) <= Math.max(compacted, state.store.compactRevision)) return undefined;
+          return compareRecords(etcd, state, { from: start, to, compacted, bytesMax: share * readingBytesMax });
+        },
+      );
+      if (value?.difference) throw new DifferenceError(value.difference);
+      if (value) from = value.next;
+      if (!value || stopping) await this.#pause(value ? performance.now() - startMs : pollMs);
+    }
+    report.entries += index - report.index;
+    report.index = index;
+    scratch.save(report);
+    return true;
+  }
+
+  /** A few rows at a time, each at the entry where etcd's database then stands. */
+  async #compareTables(): Promise<void> {
+    for (const table of tableNames) {
+      for (let from: Uint8Array | undefined = new Uint8Array(0); from; ) from = await this.#compareRows(table, from);
+    }
+    if (!this.#skipsMembers) await this.#requireSame(readMembers, (stored) => this.#compareMembers(stored));
+    this.#tablesDueMs = performance.now() + tablesMs;
+  }
+
+  async #compareRows(table: Table, from: Uint8Array): Promise<Uint8Array | undefined> {
+    const { state, askedTtls } = this.#own;
+    const { next } = await this.#requireSame(
+      (etcd, _, share) => readRows(etcd, { table, from }, Math.ceil(share * readingRowsMax)),
+      ({ rows, next: end }) => compareRows(table, rows, readRows(state.backend, { table, from, end }).rows, askedTtls),
+    );
+    return next;
+  }
+
+  async #compareMembers(stored: ReturnType<typeof readMembers>): Promise<string | undefined> {
+    const { client, endpoint, ended: signal, say } = this.#run;
+    const { backend, membership } = this.#own.state;
+    const own = readMembers(backend);
+    if (compareMembers([stored], own, membership.misfiled) === undefined) return undefined;
+    // A list that is not linearizable needs no quorum.
+    const listing = client.cluster.members({ endpoint, signal, serializable: true, timeoutMs: statusMsMax });
+    // No comparison counts while the member does not respond.
+    const members = (await listing.catch(() => undefined))?.members;
+    if (members === undefined) return undefined;
+    const what = compareMembers([stored, members], own, membership.misfiled);
+    const lingers = ({ id }: { id: bigint }) =>
+      stored.some((one) => one.id === id) && !members.some((one) => one.id === id);
+    // Quorate corrects that when it starts. The replay cannot, and may refuse a member with the same URL.
+    this.#skipsMembers = what?.startsWith('only etcd') === true && own.some(lingers);
+    if (this.#skipsMembers) say("Members are not compared, because etcd's database has one that was removed");
+    return this.#skipsMembers ? undefined : what;
+  }
+
+  async #requireSame<Value>(
+    read: Read<Value>,
+    compare: (value: Value) => string | undefined | Promise<string | undefined>,
+  ): Promise<Value> {
+    for (let sightings = 1; ; sightings++) {
+      const value = await this.#step(read);
+      const what = await compare(value);
+      if (what === undefined) return value;
+      if (sightings === sightingsMin) throw new DifferenceError({ what, revision: this.#own.state.store.revision });
+      await this.#pause(pollMs);
     }
   }
 
-  /** A member that is cut off answers for an old state. Resolves with false if this follower was closed first. */
-  async #awaitLeader(): Promise<boolean> {
-    const { checkMember, ended: signal, intervalMs, say } = this.#run;
-    for (let attempt = 1; ; attempt++) {
-      const problem = await checkMember().then(
-        ({ hasLeader }) => (hasLeader ? undefined : 'the member has no leader'),
-        (error: Error) => error.message,
-      );
-      if (this.#isClosed || problem === undefined) return !this.#isClosed;
-      say(`The comparison is put off: ${problem}`);
-      const pauseMs = exponentialBackoffMs(attempt, pollMs, Math.min(intervalMs, tablesMs));
-      await wait(pauseMs, undefined, { signal, ref: false });
-    }
+  /** Counts a comparison and the time up to it, unless the member is down or cut off, and so may have an old state. */
+  async #confirm(untilMs: number): Promise<boolean> {
+    const { checkMember, report, scratch, say } = this.#run;
+    const problem = await checkMember().then(
+      ({ hasLeader }) => (hasLeader ? undefined : 'the member has no leader'),
+      (error: Error) => error.message,
+    );
+    if (problem !== undefined) return this.#putOff(problem) ?? false;
+    report.comparisons++;
+    report.watchedMs += Math.round(untilMs - this.#countedMs);
+    this.#countedMs = untilMs;
+    scratch.save(report);
+    say(sentenceOf(report));
+    return true;
+  }
+
+  #putOff(problem: string): undefined {
+    this.#run.ended.throwIfAborted();
+    this.#run.say(`The comparison is put off: ${problem}`);
+  }
+
+  #backoffMs(attempt: number): number {
+    return exponentialBackoffMs(attempt, pollMs, Math.min(this.#run.intervalMs, tablesMs));
+  }
+
+  #pause(ms: number): Promise<void> {
+    return wait(ms, undefined, { signal: this.#run.ended });
   }
 }

@@ -9,12 +9,14 @@ export const listedMax = 1000;
 export type Report = {
   readonly clusterId: string;
   readonly startedAt: string;
+  /** The time that comparisons cover, in milliseconds. */
+  watchedMs: number;
   /** The last entry that is counted, as compared or not. */
   index: number;
   /** Entries that a comparison has followed, and those that none has. */
   entries: number;
   uncoveredEntries: number;
-  /** Revisions that were compacted before they were compared one by one. Hashes cover what is left of them. */
+  /** Revisions that were compacted before they were compared one by one. A comparison covers what is left of them. */
   compactedRevisions: number;
   comparisons: number;
   differenceCount: number;
@@ -33,27 +35,38 @@ export type Report = {
 };
 
 export function emptyReport(clusterId: string): Report {
-  const counts = { entries: 0, uncoveredEntries: 0, compactedRevisions: 0, comparisons: 0 };
+  const counts = { watchedMs: 0, entries: 0, uncoveredEntries: 0, compactedRevisions: 0, comparisons: 0 };
   const findings = { differenceCount: 0, unsafeWriteCount: 0, differences: [], unsafeWrites: [], gaps: [] };
   return { clusterId, startedAt: new Date().toISOString(), index: 0, ...counts, ...findings };
+}
+
+/** A verdict needs this share of the entries since the first run began. */
+const coveredPercentMin = 99;
+
+/** Says why too few entries are covered for a verdict, if they are. */
+export function whyTooFew({ entries, uncoveredEntries }: Report): string | undefined {
+  if (entries === 0) return 'No write was compared';
+  if (100 * entries >= coveredPercentMin * (entries + uncoveredEntries)) return undefined;
+  const percent = Math.floor((1000 * entries) / (entries + uncoveredEntries)) / 10;
+  return `Only ${percent} % of the entries are covered, and a verdict needs ${coveredPercentMin} %`;
 }
 
 /** A shadow that has given up cannot vouch for the time that it was asked to cover. */
 export function verdictOf(report: Report, hasGivenUp: boolean) {
   if (report.differenceCount > 0) return { verdict: 'difference', status: 1 };
   if (report.unsafeWriteCount > 0) return { verdict: 'unsafe-writes', status: 1 };
-  return report.entries === 0 || hasGivenUp ? { verdict: 'none', status: 2 } : { verdict: 'no-difference', status: 0 };
+  return whyTooFew(report) || hasGivenUp ? { verdict: 'none', status: 2 } : { verdict: 'no-difference', status: 0 };
 }
 
 export function sentenceOf(report: Report, hasGivenUp = false): string {
   const { entries, comparisons, differenceCount, unsafeWriteCount, uncoveredEntries, compactedRevisions } = report;
-  const time = formatDuration((Date.now() - Date.parse(report.startedAt)) / 1000);
+  const time = formatDuration(report.watchedMs / 1000);
   const parts = [
     `${plural(entries, 'entry', 'entries')} of your cluster in ${time}`,
     plural(comparisons, 'comparison'),
     differenceCount > 0
       ? plural(differenceCount, 'difference')
-      : entries > 0 && !hasGivenUp
+      : !whyTooFew(report) && !hasGivenUp
         ? 'no difference'
         : 'no verdict',
     unsafeWriteCount > 0 && plural(unsafeWriteCount, 'unsafe write'),

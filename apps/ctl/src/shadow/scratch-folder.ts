@@ -20,17 +20,19 @@ import { emptyReport, type Report } from './report.ts';
  */
 const spareBytes = 512 * 1024 ** 2;
 
-const fileNames = ['shadow.db', 'shadow.db.part', 'shadow.json', 'shadow.json.part', 'shadow.lock'];
+const fileNames = ['shadow.db', 'shadow.db.part', 'shadow.json.part', 'shadow.lock'];
 
 /** The private folder with the shadow's database and report. Nothing else in it is touched. */
 export class ScratchFolder {
   readonly databasePath: string;
+  readonly reportPath: string;
   readonly #path: string;
   readonly #lock: DiskFile;
   readonly #bytesMax: number;
 
   private constructor(path: string, lock: DiskFile, bytesMax: number) {
     this.databasePath = `${path}/shadow.db`;
+    this.reportPath = `${path}/shadow.json`;
     this.#path = path;
     this.#lock = lock;
     this.#bytesMax = bytesMax;
@@ -55,10 +57,11 @@ export class ScratchFolder {
 
   /** The report of a run that was killed or kept, or else an empty one. */
   load(clusterId: string): Report {
-    const path = `${this.#path}/shadow.json`;
+    const path = this.reportPath;
     if (!existsSync(path)) return emptyReport(clusterId);
     try {
-      const report = JSON.parse(readFileSync(path, 'utf8')) as Report;
+      // Reports of 0.3 lack the time.
+      const report = { watchedMs: 0, ...JSON.parse(readFileSync(path, 'utf8')) } as Report;
       const isWhole = Object.entries(emptyReport('')).every(
         ([name, value]) => typeof report[name as keyof Report] === typeof value,
       );
@@ -71,7 +74,7 @@ export class ScratchFolder {
 
   save(report: Report): void {
     writeFileSync(`${this.#path}/shadow.json.part`, JSON.stringify(report), { mode: 0o600, flush: true });
-    renameSync(`${this.#path}/shadow.json.part`, `${this.#path}/shadow.json`);
+    renameSync(`${this.#path}/shadow.json.part`, this.reportPath);
   }
 
   /** Says why the database may not have this size, of which `missingBytes` are not written yet, if it may not. */
@@ -82,10 +85,11 @@ export class ScratchFolder {
     return `${this.#path} needs ${humanBytes(neededBytes)} of free space, in case etcd shares it: choose another --scratch-dir`;
   }
 
-  /** Removes the files, unless there is a report to keep. */
-  async close(kept: Report | undefined): Promise<void> {
+  /** Removes the files, except for what is to be kept. */
+  async close(kept: Report | undefined, keepsDatabase: boolean): Promise<void> {
     if (kept) this.save(kept);
-    else for (const name of fileNames) rmSync(`${this.#path}/${name}`, { force: true });
+    else rmSync(this.reportPath, { force: true });
+    if (!keepsDatabase) for (const name of fileNames) rmSync(`${this.#path}/${name}`, { force: true });
     await this.#lock.close();
     // It may be a mount point.
     await new NodeDisk().removeIfEmpty(this.#path).catch(() => {});

@@ -14,8 +14,17 @@ import { withClient } from '../backup/cluster-keys.ts';
 import { parseAddress } from '../parse-address.ts';
 import { findMember } from './find-member.ts';
 import { followEtcd } from './follow-etcd.ts';
-import type { Run } from './follower.ts';
-import { differenceText, listedMax, metricsText, progressText, type Report, sentenceOf, verdictOf } from './report.ts';
+import {
+  differenceText,
+  listedMax,
+  metricsText,
+  progressText,
+  type Report,
+  sentenceOf,
+  verdictOf,
+  whyTooFew,
+} from './report.ts';
+import type { Run } from './run.ts';
 import { ScratchFolder } from './scratch-folder.ts';
 
 /** How often limits are checked and progress is shown, in milliseconds. */
@@ -64,6 +73,7 @@ async function shadowMember(context: CommandContext, client: EtcdClient, connect
   const say = (line: string) =>
     process.stderr.write(`${io.stderr.isTerminal ? eraseLine : ''}${new Date().toISOString()} ${oneLine(line)}\n`);
   let failure: string | undefined;
+  let [isUnfinished, isKept] = [false, false];
   const run: Run = {
     client,
     endpoint: member.endpoint,
@@ -76,7 +86,6 @@ async function shadowMember(context: CommandContext, client: EtcdClient, connect
     progress,
     stopping: stopping.signal,
     ended: ended.signal,
-    hashDueMs: 0,
     say,
     giveUp(reason) {
       failure ??= reason;
@@ -88,13 +97,6 @@ async function shadowMember(context: CommandContext, client: EtcdClient, connect
       if (member.isQuorate) run.giveUp('the member now runs Quorate');
       ended.signal.throwIfAborted();
       return member;
-    },
-    onCompared(index) {
-      report.entries += index - report.index;
-      report.index = index;
-      report.comparisons++;
-      scratch.save(report);
-      say(sentenceOf(report));
     },
     onUnsafeWrite(kind, firstIndex, user, keyBytes) {
       const isUnsafeHere = isUnsafeThrough(kind, member.version);
@@ -144,7 +146,9 @@ async function shadowMember(context: CommandContext, client: EtcdClient, connect
   try {
     const address = flags.string('listen-metrics');
     if (address !== '') await once(server.listen(parseAddress(address)), 'listening');
-    await followEtcd(run);
+    const unfinished = await followEtcd(run);
+    isUnfinished = unfinished !== undefined && failure === undefined;
+    if (unfinished !== undefined) run.giveUp(unfinished);
   } catch (error) {
     if (error instanceof CtlError) throw error;
     run.giveUp((error as Error).message);
@@ -152,11 +156,14 @@ async function shadowMember(context: CommandContext, client: EtcdClient, connect
     clearInterval(timer);
     server.close();
     if (io.stderr.isTerminal) io.stderr.write(eraseLine);
-    await scratch.close(flags.bool('keep') ? report : undefined);
+    // A week of watching must not be lost because etcd was down at its end.
+    isKept = flags.bool('keep') || (isUnfinished && report.entries > 0);
+    await scratch.close(isKept ? report : undefined, flags.bool('keep'));
   }
   const { verdict, status } = verdictOf(report, failure !== undefined);
-  const why = failure === undefined ? verdict === 'none' && 'No write was compared' : `Gave up, because ${failure}`;
-  const summary = [sentenceOf(report, failure !== undefined), why].filter(Boolean).join('. ');
+  const why = failure === undefined ? verdict === 'none' && whyTooFew(report) : `Gave up, because ${failure}`;
+  const kept = isUnfinished && isKept && `The report is kept in ${scratch.reportPath}: the next run continues it`;
+  const summary = [sentenceOf(report, failure !== undefined), why, kept].filter(Boolean).join('. ');
   const lines = [...report.unsafeWrites.map(unsafeWriteText), ...report.differences.map(differenceText), summary];
   // An output that cannot be written ends the process with the status of a difference.
   process.once('exit', (code) => {

@@ -1,7 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { NodeDisk } from '@quorate/node-ports';
 import { readEtcd } from './etcd-files.ts';
-import type { Run } from './follower.ts';
+import type { Run } from './run.ts';
 
 /** In milliseconds: how long the member and its database may differ, which is usually 100, and how often to look. */
 const differingMsMax = 10_000;
@@ -12,7 +11,7 @@ const pollMs = 50;
  * Rejects if the member or the files cannot be read.
  */
 export async function whyStale({ client, endpoint, databasePath, ended: signal }: Run): Promise<string | undefined> {
-  const stored = async () => (await readEtcd(new NodeDisk(), databasePath, () => {})).position.revision;
+  const stored = async () => (await readEtcd({ databasePath, ended: signal }, () => {})).position.revision;
   const served = async () =>
     (await client.maintenance.status({ endpoint, signal, timeoutMs: differingMsMax })).header?.revision ?? 0;
   const untilMs = performance.now() + differingMsMax;

@@ -1,10 +1,11 @@
 import { checkOverlaps } from '@quorate/grpc-server/internal';
-import type { DetachedState, LoggedRequest } from '@quorate/member/internal';
+import { type DetachedState, type LoggedRequest, unwrapRequest } from '@quorate/member/internal';
 import {
   AlarmType,
   cursor,
   DecodeError,
   type Entry,
+  EntryType,
   InternalRaftRequest,
   isOpenEnd,
   RequestHeader,
@@ -18,6 +19,9 @@ export type OnUnsafeWrite = (write: UnsafeWrite, index: number, user: string, ke
 
 /** The first of the two bytes that tag an entry's header. It comes first only in requests about users and roles. */
 const headerTagStart = 0xa2;
+
+/** The first byte of a request of the v2 API: its id, or the envelope around it. */
+const v2TagStarts = new Set([0x08, 0x12]);
 
 const writeKinds = new Set(['put', 'deleteRange', 'txn', 'compaction', 'leaseGrant', 'leaseRevoke']);
 const keysOf = (...success: RequestOp[]) => keysOfTxn({ compare: [], success, failure: [] });
@@ -36,7 +40,15 @@ export class UnsafeWriteFinder {
   }
 
   /** Call it before an entry is applied. */
-  entry({ data, index }: Entry): void {
+  entry({ type, data, index }: Entry): void {
+    if (type !== EntryType.EntryNormal) return;
+    const logged = v2TagStarts.has(data[0] ?? 0) ? unwrapRequest(data) : undefined;
+    if (logged?.kind === 'v2') {
+      // etcd keeps its members below /0, keys below /1, and the users of that API below /2.
+      const { method, path } = logged.request;
+      if (['PUT', 'POST', 'DELETE'].includes(method) && !path.startsWith('/0/'))
+        this.#found('v2-write', index, '', path.startsWith('/1/') ? Buffer.from(path.slice(2)) : undefined);
+    }
     if (data[0] !== headerTagStart) return;
     try {
       InternalRaftRequest.decode(data);

@@ -60,20 +60,34 @@ export async function scanAhead(disk: Disk, path: string, scan: OpeningScan): Pr
 
 /**
  * Reads the last commit of a file that another process is writing, without a lock. That process may reuse the pages
- * once it has committed again, so what was read is certain only if `isUnchanged` resolves with true afterwards.
+ * once it has committed again. So if it has by the end, this resolves with undefined, whatever `read` has returned or
+ * thrown. It blocks the thread, because the next commit may be less than a millisecond away.
  */
-export async function peekAtDatabase<Result>(
+export async function peekAtDatabase<Result extends object>(
   disk: Disk,
   path: string,
-  read: (transaction: ReadTransaction, isUnchanged: () => Promise<boolean>) => Promise<Result>,
-): Promise<Result> {
-  const file = await disk.open(path, 'read');
+  read: (transaction: ReadTransaction) => Result,
+): Promise<Result | undefined> {
+  const opened = await disk.open(path, 'read');
   try {
-    const { store } = await readStore({ disk, path, readOnly: true }, file, pageSizeDefault, undefined);
-    const isUnchanged = async () => (await readMetas(file)).meta?.transactionId === store.latest.transactionId;
-    return await read(new Reader(store, () => {}), isUnchanged);
+    const fileBytes = await opened.size();
+    const file: DiskFile = {
+      ...rereading(opened),
+      read: async (target, position) => opened.readNow(target, position),
+    };
+    const { meta, damage } = await readMetas(file);
+    if (meta === undefined) throw new DatabaseError('not-a-database', `${path} is not a bbolt database: ${damage}`);
+    const isUnchanged = async () => (await readMetas(file)).meta?.transactionId === meta.transactionId;
+    try {
+      const store = new PageStore(meta, { file, fileBytes, cacheBytes: cacheBytesDefault, noSync: true });
+      const result = read(new Reader(store, () => {}));
+      return (await isUnchanged()) ? result : undefined;
+    } catch (error) {
+      if (await isUnchanged()) throw error;
+      return undefined;
+    }
   } finally {
-    await file.close();
+    await opened.close();
   }
 }
 

@@ -35,6 +35,17 @@ if (name === 'greedy compaction') {
     if (records.first()) this.backend.delete('key', Uint8Array.from(records.key));
     return compact.call(this, revision);
   };
+} else if (name.endsWith('key')) {
+  const { Lessor } = await source('lease/src/lessor/lessor.ts');
+  Lessor.prototype[name === 'unattached key' ? 'attach' : 'detach'] = () => {};
+} else if (name.startsWith('dropped')) {
+  const { Membership } = await source('member/src/state/cluster/membership.ts');
+  const { MemberError } = await source('member/src/state/member-error.ts');
+  const { validate } = Membership.prototype;
+  Membership.prototype.validate = function (change: { kind: string }) {
+    if (name === `dropped ${change.kind}`) throw new MemberError('member-not-found');
+    return validate.call(this, change);
+  };
 } else {
   const { Applier } = await source('member/src/state/apply/applier.ts');
   const { apply } = Applier.prototype;

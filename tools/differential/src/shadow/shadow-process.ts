@@ -19,6 +19,7 @@ export interface ShadowResult {
   readonly status: number;
   readonly verdict: string;
   readonly summary: string;
+  readonly watchedMs: number;
   readonly entries: number;
   readonly uncoveredEntries: number;
   readonly compactedRevisions: number;
