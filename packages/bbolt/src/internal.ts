@@ -3,3 +3,4 @@ export { bucketNameText as textOfBytes } from './format/keys.ts';
 export type { Page, PageReference } from './pages/page.ts';
 export { peekAtDatabase } from './storage/open-store.ts';
 export type { TreeRoot } from './tree/tree.ts';
+export { StreamedLeaves } from './walk/streamed-leaves.ts';

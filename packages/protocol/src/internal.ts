@@ -17,6 +17,17 @@ export type {
 export { readTxnRequest } from './gen/rpc.ts';
 export { patientHashMs } from './hash-time.ts';
 export { keyAfter } from './key-after.ts';
+export {
+  differingKey,
+  guidedSections,
+  keysIn,
+  paced,
+  type ReadRange,
+  type Section,
+  sectionBytesMax,
+  sectionKeysMax,
+  sectionsAt,
+} from './key-sections.ts';
 export { type KeyUse, keysOfTxn, type MethodRow, methodRows, rowFor, rowOf, type TxnPath } from './method-table.ts';
 export {
   announcedLogEnd,

@@ -158,6 +158,11 @@ for (const release of ['3.5', '3.6', '3.7'] as const) {
       const program = fileURLToPath(new URL('../../../bin/quoratectl', import.meta.url));
       const words = ['doctor', `--endpoints=${cluster.etcd.endpoint}`, '--user=root:root', '--command-timeout=60s'];
       const doctor = async () => (await promisify(execFile)(program, words).catch((failure) => failure)).stdout;
+      const hashes = async () =>
+        /^etcd_mvcc_hash_rev_duration_seconds_count .*/m.exec(
+          await (await fetch(`${cluster.etcd.endpoint}/metrics`)).text(),
+        )?.[0];
+      const hashesBefore = (await hashes()) ?? 'not counted';
       const [ofEtcd = 0, ofOurs = 0] = await cluster.revisions();
       const differ = (why: string) => `CRITICAL: The members have different keys at revision ${why}`;
       const isSame = ofEtcd === ofOurs;
@@ -168,6 +173,7 @@ for (const release of ['3.5', '3.6', '3.7'] as const) {
       await cluster.call(cluster.etcd, kv.Compact, CompactionRequest.create({ revision: ofEtcd + 1, physical: true }));
       await cluster.crash(cluster.otherQuorate);
       expect(await doctor()).toContain(`All voters agree up to revision ${ofEtcd + 1}.`);
+      expect(await hashes()).toBe(hashesBefore);
     });
   });
 }

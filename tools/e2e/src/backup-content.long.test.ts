@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { stopAndChange } from './damage/stop-and-change.ts';
+import { hashesOf } from './harm/probe.ts';
 import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { inRepository } from './programs/repository.ts';
@@ -49,7 +50,7 @@ it.concurrent(
   async () => {
     const target = join(folder, 'diverged');
     await using cluster = await Cluster.start([{}, { kind: 'etcd' }, {}]);
-    const [odd, , sound] = cluster.members as [MemberProcess, MemberProcess, MemberProcess];
+    const [odd, etcd, sound] = cluster.members as [MemberProcess, MemberProcess, MemberProcess];
     await at(odd, 'put', 'k', 'value');
     await lead(sound, cluster);
     await stopAndChange(odd);
@@ -64,6 +65,7 @@ it.concurrent(
     await until(() => logOf(sound), 'backed up the whole database');
     expect(await diff(target, sound)).not.toMatch(/changed k|Error/);
     expect(await at(odd, 'get', 'k')).toContain('its keys differ');
+    expect(await hashesOf([etcd])).toBe(0);
   },
   testMsMax,
 );
@@ -91,6 +93,10 @@ it.concurrent(
     });
     try {
       await until(() => printed, 'backed up the whole database');
+      const verify = (member: MemberProcess) => at(member, 'backup', 'verify', `--from=${target}`);
+      expect(await verify(sound)).toMatch(/equals the cluster.*Earlier versions of the keys are not compared/s);
+      expect(await verify(odd)).toContain('the key k is not the same');
+      expect(await hashesOf(cluster.members)).toBe(0);
     } finally {
       child.kill('SIGINT');
       await ended;

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { stopAndChange } from './damage/stop-and-change.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
+import { hashesOf } from './harm/probe.ts';
 import { Cluster } from './process/cluster.ts';
 import { type MemberOptions, MemberProcess } from './process/member-process.ts';
 import type { ServerKind } from './programs/server-program.ts';
@@ -153,7 +154,26 @@ describe('a member whose data differs', () => {
       odd.restart(odd.kind, initialCheck[odd.kind]);
       expect(await odd.ended()).toEqual({ code: 1, signal: null });
       expect(odd.log.tail()).toMatch(/found data inconsistency with peers/);
+      if (odd.kind === 'quorate') expect(odd.log.raw.join()).toMatch(/checking passed.*"number-of-peers-checked":2/);
     }
+  });
+
+  it('is compared with etcd without a hash, at its start and after a repair, and says if it cannot be', async () => {
+    await using cluster = await Cluster.start([{}, { kind: 'etcd' }, { kind: 'etcd' }]);
+    const [ours, ...others] = cluster.members as [MemberProcess, MemberProcess, MemberProcess];
+    const etcdctl = new Etcdctl('3.5', [ours.endpoint]);
+    await etcdctl.output(['put', 'k', 'value']);
+    await stopAndChange(ours);
+    ours.restart('quorate', [...initialCheck.quorate, '--auto-replace']);
+    await ours.log.waitFor('replaced the damaged database', 120_000);
+    await expect.poll(() => etcdctl.output(['get', 'k', '--print-value-only']), { timeout: 60_000 }).toBe('value\n');
+    for (const words of ['user add root:secret', 'user grant-role root root', 'auth enable'])
+      await etcdctl.output(words.split(' '));
+    await ours.stop();
+    ours.restart('quorate', initialCheck.quorate);
+    await ours.ready('its keys cannot be read at its client port');
+    await ours.ready('initial corruption check compared nothing');
+    expect(await hashesOf(others)).toBe(0);
   });
 });
 

@@ -115,6 +115,7 @@ describe.concurrent('a damaged database', () => {
     await damageColdValue(member);
     await repaired(member);
     await load.stop();
+    await member.log.waitFor('members that run etcd are not compared before', 0);
     await view.expectNothingLost(load, cluster.members);
     await view.expectSame(cluster.members);
   });

@@ -1,14 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import {
-  comparedKeys,
-  keysOf,
-  type ListedCatalog,
-  type OpenMoment,
-  readCatalogs,
-  storeCheck,
-  timeText,
-  zstd,
-} from '@quorate/backup';
+import { type ListedCatalog, type OpenMoment, readCatalogs, storeCheck, timeText, zstd } from '@quorate/backup';
 import {
   currentTimelines,
   isBefore,
@@ -22,18 +13,25 @@ import {
   windowsOf,
 } from '@quorate/backup/internal';
 import { CompactedError, type EtcdClient } from '@quorate/client';
+import type { Connection } from '@quorate/client/raw';
 import { type CommandContext, CtlError, exitCode, longCall, visibleKey } from '@quorate/ctl/extend';
-import { hex16, KeyValue } from '@quorate/protocol';
+import { hex16, KeyValue, services } from '@quorate/protocol';
+import { differingKey, guidedSections, type ReadRange } from '@quorate/protocol/internal';
 import { type BackupPlace, backupPlace, chosenCluster, explained, withMoment } from './backup-place.ts';
-import { keysBelow, withClient } from './cluster-keys.ts';
+import { withClient } from './cluster-keys.ts';
+import { pacedReader } from './paced-reader.ts';
 import { stateDifferences, stateOfBackup, stateOfCluster } from './state-differences.ts';
 import { authRevisionOf } from './watch-source.ts';
+
+/** Time for an endpoint to say whether it runs Quorate, in milliseconds. */
+const buildMsMax = 10_000;
 
 interface Verification {
   readonly context: CommandContext;
   readonly place: BackupPlace;
   readonly client: EtcdClient;
   readonly clusterId: string;
+  readonly quorateEndpoint: string | undefined;
 }
 
 /** The end of a timeline. */
@@ -48,7 +46,7 @@ interface Stored {
 export function verifyBackup(context: CommandContext): Promise<void> {
   return explained(async () => {
     const place = await backupPlace(context);
-    await withClient(context, async (client) => {
+    await withClient(context, async (client, connection) => {
       const { header } = await client.maintenance.status();
       const clusterId = hex16(header?.clusterId ?? 0n);
       const { clusterId: chosen = clusterId } = chosenCluster(context);
@@ -56,7 +54,10 @@ export function verifyBackup(context: CommandContext): Promise<void> {
         const other = `the endpoints are those of cluster ${clusterId}, not of ${chosen}`;
         throw new CtlError(exitCode.badArguments, other, 'A backup is compared with its own cluster: use --endpoints.');
       }
-      const revision = await verify({ context, place, client, clusterId });
+      const quorateEndpoint = await findQuorate(client, connection);
+      const revision = await verify({ context, place, client, clusterId, quorateEndpoint });
+      if (quorateEndpoint === undefined)
+        context.io.stderr.write('Earlier versions of the keys are not compared, because a hash would stall etcd\n');
       context.io.stdout.write(`The backup equals the cluster at revision ${revision}\n`);
     });
   });
@@ -102,7 +103,8 @@ async function firstEqual(verification: Verification, [first, ...others]: readon
   return result;
 }
 
-async function compareKeys({ context, place, client }: Verification, stored: Stored) {
+async function compareKeys(verification: Verification, stored: Stored) {
+  const { context, place } = verification;
   const { catalog, window } = stored;
   const damaged = new Map<string, Error>();
   const onDamage = (error: Error, name: string) => damaged.set(name, error);
@@ -116,7 +118,7 @@ async function compareKeys({ context, place, client }: Verification, stored: Sto
           'An older base backup still restores the newest state. The writer takes a new one.',
         );
       }
-      return { stored, state: stateOfBackup(opened), difference: await differenceOf(opened, client, context) };
+      return { stored, state: stateOfBackup(opened), difference: await differenceOf(opened, verification) };
     });
   } finally {
     await reportDamage(place.target, catalog.history, [...damaged.keys()]).catch(() => {});
@@ -124,30 +126,43 @@ async function compareKeys({ context, place, client }: Verification, stored: Sto
 }
 
 /** Says how a restored state differs from the cluster; undefined if it does not. */
-async function differenceOf(
-  opened: OpenMoment,
-  { kv, maintenance }: EtcdClient,
-  context: CommandContext,
-): Promise<string | undefined> {
+async function differenceOf(opened: OpenMoment, verification: Verification): Promise<string | undefined> {
+  const { client, context, quorateEndpoint: endpoint } = verification;
   const { store, revision } = opened;
-  const live = await maintenance.hashKv(revision, longCall(context));
-  // The cluster may have compacted its history since. Hashes are equal only after the same compaction.
-  if (live.compactRevision > store.compactRevision) await store.compact(live.compactRevision).done;
-  const { hash } = await store.hashKv(revision);
-  if (hash === live.hash) return undefined;
-  const hasHistory = await kv.get('\0', { revision: revision - 1 }).then(
-    () => true,
-    (error) => (error instanceof CompactedError ? false : Promise.reject(error)),
-  );
-  if (hasHistory) return `hash ${hash} instead of ${live.hash}`;
-  // For the revision of a compaction, members answer with a hash of what they had before it, which no backup needs to
-  // have. The keys are all that is left.
-  const all = keysBelow('');
-  for await (const { key, before, after } of comparedKeys(keysOf(opened, all), kv.scan(all, { revision }))) {
-    const isSame = before && after && Buffer.compare(KeyValue.encode(before), KeyValue.encode(after)) === 0;
-    if (!isSame) return `the key ${visibleKey(key)} is not the same`;
+  if (endpoint !== undefined) {
+    const live = await client.maintenance.hashKv(revision, { ...longCall(context), endpoint });
+    // The cluster may have compacted its history since. Hashes are equal only after the same compaction.
+    if (live.compactRevision > store.compactRevision) await store.compact(live.compactRevision).done;
+    const { hash } = await store.hashKv(revision);
+    if (hash === live.hash) return undefined;
+    const hasHistory = await client.kv.get('\0', { revision: revision - 1 }).then(
+      () => true,
+      (error) => (error instanceof CompactedError ? false : Promise.reject(error)),
+    );
+    if (hasHistory) return `hash ${hash} instead of ${live.hash}`;
+    // For the revision of a compaction, members answer with a hash of what they had before it, which no backup needs
+    // to have. The keys are all that is left.
+  }
+  const restored: ReadRange = async (request) => {
+    const { kvs, more } = await store.rangeSliced(request);
+    return { kvs: kvs.map((kv) => KeyValue.decode(kv)), more };
+  };
+  const live = pacedReader(client, longCall(context));
+  for await (const section of guidedSections(restored, revision)) {
+    const key = await differingKey(live, section, revision);
+    if (key !== undefined) return `the key ${visibleKey(key)} is not the same`;
   }
   return undefined;
+}
+
+/** An endpoint that runs Quorate. Only such a one is asked for a hash, because etcd serves nobody meanwhile. */
+function findQuorate({ endpoints }: EtcdClient, { transport }: Connection): Promise<string | undefined> {
+  const { Status } = services['quoratepb.Build'];
+  const ask = async (endpoint: string) => {
+    await transport.unary(Status, Status.request.create(), 'read', { endpoint, timeoutMs: buildMsMax });
+    return endpoint;
+  };
+  return Promise.any(endpoints.map(ask)).catch(() => undefined);
 }
 
 /** Waits until the position that the cluster has now can be restored, and returns the timelines that reach it. */

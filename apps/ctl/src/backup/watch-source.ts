@@ -1,7 +1,9 @@
 import { type BackupSource, type EntryBlocks, entryKind, type SourceCopy, type SourceView } from '@quorate/backup';
 import { allKeys, CompactedError, type EtcdClient, EtcdError, type WatchEvent } from '@quorate/client';
 import { hex16, KeyValue, LeaseRecord, mainOf, revisionKey, subOf, tombstoneKey } from '@quorate/protocol';
+import type { Section } from '@quorate/protocol/internal';
 import { compareEndpoints } from './compare-endpoints.ts';
+import { KeySample } from './key-sample.ts';
 
 /** How long to wait for the events of a revision that may have none, in milliseconds. */
 const probeMsMax = 2000;
@@ -30,6 +32,8 @@ export class WatchSource implements BackupSource {
   /** The endpoint of the last copy, and those whose keys differed from a majority's when they were last compared. */
   #copied: string | undefined;
   #outvoted: readonly string[] = [];
+  /** Small ranges with all keys, known once the last copy has been read. Undefined if that has failed. */
+  #sections: Promise<readonly Section[] | undefined> | undefined;
   /** Gets what an operator should know about the comparisons. */
   onWarning: (message: string) => void = () => {};
 
@@ -78,20 +82,36 @@ export class WatchSource implements BackupSource {
     this.#copied = endpoint;
     const { revision } = await client.kv.range('\0', { countOnly: true, endpoint });
     await this.refresh();
+    const { promise, resolve } = Promise.withResolvers<readonly Section[] | undefined>();
+    this.#sections = promise;
     async function* chunks(): AsyncGenerator<Uint8Array> {
-      for await (const { bytes } of client.maintenance.snapshot({ endpoint })) yield bytes;
+      const sample = new KeySample();
+      try {
+        for await (const { bytes } of client.maintenance.snapshot({ endpoint })) {
+          sample.push(bytes);
+          yield bytes;
+        }
+        resolve(sample.sections);
+      } finally {
+        resolve(undefined);
+      }
     }
     return { revision, chunks: chunks() };
   }
 
-  /** Judges the member of the last copy. After it was outvoted, judges whether there is a majority to copy from. */
+  /**
+   * Judges the member of the last copy. After it was outvoted, judges whether there is a majority to copy from. Without
+   * a whole copy of this run, no key is read: the next base backup is taken from a majority, and compared then.
+   */
   async confirm(revision: number): Promise<boolean> {
     const copied = this.#copied;
-    const verdict = await compareEndpoints(this.#client, revision, copied);
+    const sections = await this.#sections;
+    const verdict = await compareEndpoints(this.#client, revision, sections ?? [], copied);
     if (verdict === undefined) {
       this.onWarning('base backups are not compared between members, because --endpoints names no majority of them');
       return true;
     }
+    if (sections === undefined) return true;
     this.#outvoted = verdict.outvoted;
     for (const endpoint of verdict.outvoted) {
       this.onWarning(`${endpoint} has other keys than a majority: remove it from --endpoints, and replace that member`);

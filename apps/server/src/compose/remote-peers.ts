@@ -3,7 +3,7 @@ import { decodeMembers, encodeMember } from '@quorate/member';
 import type { Peers } from '@quorate/member/internal';
 import { PeerClient, PeerError, type PeerHttp, type PeerIdentity } from '@quorate/peer';
 import type { ResolveHost } from '../identity/verify-bootstrap.ts';
-import { etcdSnapshot } from '../repair/etcd-snapshot.ts';
+import { etcdSnapshot, openKeys } from '../repair/client-port.ts';
 import { refusalStatus } from '../replacement/replace-request.ts';
 import type { ClientTls } from '../tls/client-tls.ts';
 
@@ -49,6 +49,15 @@ export function remotePeers(
       return typeof question === 'number'
         ? asker.hashKv(urls, clusterId, question, timeoutMs)
         : asker.hashRange(urls, clusterId, question, timeoutMs);
+    },
+    etcd: {
+      // The first releases of Quorate lack this route too, and are compared like etcd.
+      runsEtcd: (urls, timeoutMs) =>
+        client.gateway(urls, timeoutMs).then(
+          () => false,
+          (error) => (error instanceof PeerError && error.status === 404) || Promise.reject(error),
+        ),
+      openKeys: (urls, clusterId) => openKeys(urls, clusterId, { http, tls }),
     },
     async *fetchDatabase(urls, request, signal) {
       const { indexMin, ...ids } = request;

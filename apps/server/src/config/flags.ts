@@ -248,7 +248,10 @@ const tracing = {
 };
 
 const tuning = {
-  'corrupt-check-time': flag.duration('0s', 'Interval between data comparisons across all members; 0 disables them.'),
+  'corrupt-check-time': flag.duration(
+    '0s',
+    'Interval between data comparisons across all members; 0 disables them. Members that run etcd serve nobody while they hash.',
+  ),
   'compact-hash-check-time': flag.duration(
     '1m',
     'Interval between comparisons of compaction hashes. Needs the feature gate CompactHashCheck.',

@@ -71,7 +71,7 @@ export const ofData = {
       'peer-urls': 'Set its peer URLs again, to those at which it listens.',
       unlisted: `${disputedVotes} It is running, so keep it. Replace the members that lack it, one at a time.`,
       ghost: `${disputedVotes} Remove it if no such member runs. Otherwise replace the members that lack it, one at a time.`,
-      role: `${disputedVotes} If it was promoted once, run "member promote" again, which corrects the lists even if the command fails, and compare the members' hashes. If it never was, etcd 3.5 or 3.6 has changed its role in a "member update": repeat that update through a Quorate member. If the lists still differ, stop the learner, remove it and add it again.`,
+      role: `${disputedVotes} If it was promoted once, run "member promote" again, which corrects the lists even if the command fails, and run doctor again. If it never was, etcd 3.5 or 3.6 has changed its role in a "member update": repeat that update through a Quorate member. If the lists still differ, stop the learner, remove it and add it again.`,
     },
     alerts: [
       {

@@ -7,6 +7,7 @@ import type { MemberOptions } from '../replica/member-options.ts';
 import type { RangeQuestion } from '../replica/peers/agreement.ts';
 import type { MemberHash } from '../state/hash-comparison.ts';
 import type { MemberMeasures } from '../state/member-measures.ts';
+import type { EtcdPeers } from '../tasks/comparison/etcd-comparison.ts';
 import type { Defragmenter } from '../tasks/defragmentation/defragmenter.ts';
 import type { BackupSettings, BackupStorage, MemberBackups } from '../tasks/member-backups.ts';
 import type { Member } from './member.ts';
@@ -41,6 +42,10 @@ export interface Peers extends JoinPeers, Pick<RepairOptions, 'fetchDatabase'> {
     question: number | RangeQuestion,
     timeoutMs: number,
   ): Promise<MemberHash>;
+  /** Absent where no member can run etcd. */
+  readonly etcd?: Pick<EtcdPeers, 'runsEtcd'> & {
+    openKeys(urls: readonly string[], clusterId: bigint): ReturnType<EtcdPeers['openKeys']>;
+  };
 }
 
 /** What clients can use of a member. */

@@ -48,6 +48,8 @@ export interface OpenedMember {
   readonly isReachable: (memberId: bigint) => boolean;
   /** Whether another member has announced this ability. */
   readonly announces: (memberId: bigint, kind: string) => boolean;
+  /** Whether another member has connected, and runs etcd. */
+  readonly runsEtcd: (memberId: bigint) => boolean;
 }
 
 /** Determines which cluster the member belongs to, and opens its files. It repairs or replaces them if it may. */
@@ -99,7 +101,8 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     const kinds = transport?.entryKindsOf?.(id);
     return kinds !== 'etcd' && kinds?.has(kind) === true;
   };
-  return { member, ended: ended.promise, fingerprint, isReachable, announces };
+  const runsEtcd = (id: bigint) => transport?.entryKindsOf?.(id) === 'etcd';
+  return { member, runsEtcd, ended: ended.promise, fingerprint, isReachable, announces };
 }
 
 /** Whether the member replaces a damaged database. It is opened again for that, which would force another cluster. */
@@ -139,8 +142,12 @@ function repairOptions({ settings, machine, network: { peers }, cause }: Start):
       signal.throwIfAborted();
       // Its own database may be lost, so the quota stands for the size of the others'.
       const timeoutMs = hashMsMax(Math.min(settings.quotaBytes, databaseBytesMax), patientHashMs);
-      const hash = peers.view(urls, answerMsMax).then(() => peers.hashOf(urls, request, revision, timeoutMs));
-      return unlessAborted(hash, signal);
+      const ask = async () => {
+        await peers.view(urls, answerMsMax);
+        if (await peers.etcd?.runsEtcd(urls, answerMsMax)) return undefined;
+        return peers.hashOf(urls, request, revision, timeoutMs);
+      };
+      return unlessAborted(ask(), signal);
     },
   };
 }

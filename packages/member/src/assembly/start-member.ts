@@ -144,15 +144,18 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
 
 function corruptionChecks(
   { settings, machine, network }: Start,
-  { member, fingerprint, isReachable, announces }: OpenedMember,
+  { member, fingerprint, isReachable, announces, runsEtcd }: OpenedMember,
 ): CorruptionChecks {
   const { corruptCheckMs, compactHashCheckMs } = settings;
   const asker = { clusterId: member.clusterId, fingerprint };
   const logger = machine.log.named('member/corruption.ts');
+  const { etcd } = network.peers;
   return new CorruptionChecks(member, {
     clock: machine.clock,
     logger,
     hashOf: (urls, revision, timeoutMs = hashMsMin) => network.peers.hashOf(urls, asker, revision, timeoutMs),
+    etcd: etcd && { runsEtcd: etcd.runsEtcd, openKeys: (urls) => etcd.openKeys(urls, member.clusterId) },
+    includesEtcd: etcd && (() => member.state.membership.list().some(({ id }) => runsEtcd(id))),
     responds: (urls) =>
       network.peers.view(urls, hashMsMin).then(
         (view) => view !== 'founding',

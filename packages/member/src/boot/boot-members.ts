@@ -38,7 +38,7 @@ export async function bootMembers(
   if (demotedIds.length > 0) {
     logger.error('an earlier release has run with voters as learners; promoting them again', {
       'member-ids': demotedIds.map(hexId),
-      'what-to-do': 'the cluster may have had two quorums: compare `etcdctl endpoint hashkv --cluster --rev N`',
+      'what-to-do': 'the cluster may have had two quorums: compare the members with `quoratectl doctor`',
     });
   }
   // The others may still commit without this member. If it counted itself, it could form a quorum beside them.

@@ -1,42 +1,46 @@
-import type { ClusterSource, ClusterView } from '@quorate/diagnosis/internal';
+import type { ClusterView } from '@quorate/diagnosis/internal';
+import { KeyValue, type RangeRequest, RangeResponse, ResponseHeader } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { compareWithEtcd } from './compare-with-etcd.ts';
 
-/** Compares members at revision 9 with these builds. `hashOf` gives the fields of a member's response. */
-function compare(builds: (string | undefined)[], hashOf: (id: string) => object) {
+/** Compares members with these builds, which were at revision 9 and are at 12. `valueAt` gives their only key's. */
+function compare(builds: (string | undefined)[], valueAt: (id: string, revision: number) => string) {
   const members = builds.map((build, at) => ({
     id: `${at}`,
     name: `m${at}`,
     clientUrls: [],
     status: { build, revision: 9 },
   }));
-  const call = async (path: string, _: object, id: string) => ({
-    header: { revision: '9' },
-    ...(path !== 'kv/range' && hashOf(id)),
-  });
-  return compareWithEtcd(
-    { call } as unknown as ClusterSource,
-    { members, hasCommitted: true } as unknown as ClusterView,
-  );
+  const range = async ({ countOnly, revision }: RangeRequest, id: string) =>
+    RangeResponse.create({
+      header: ResponseHeader.create({ revision: 12 }),
+      kvs: countOnly ? [] : [KeyValue.create({ key: Buffer.from('k'), value: Buffer.from(valueAt(id, revision)) })],
+    });
+  const showElapsed = () => ({ [Symbol.dispose]() {} });
+  return compareWithEtcd({ range, showElapsed }, { members, hasCommitted: true } as unknown as ClusterView);
 }
 
 const mixed = [undefined, '0.3.0'];
-const refuse = () => {
-  throw new Error('permission denied');
+const fail = (message: string) => {
+  throw new Error(message);
 };
+const refuse = () => fail('permission denied');
 
-it('only a mixed cluster is asked for hashes', async () => {
+it('only a mixed cluster is compared', async () => {
   expect(await compare([undefined, undefined], refuse)).toEqual({});
   expect(await compare(['0.3.0', '0.2.3'], refuse)).toEqual({});
-  expect(await compare(mixed, () => ({ hash: 1 }))).toEqual({ hashedRevision: 9 });
+  expect(await compare(mixed, () => 'same')).toEqual({ hashedRevision: 9 });
 });
 
-it('hashes that differ are critical, unless they cannot be compared', async () => {
-  expect((await compare(mixed, (id) => ({ hash: Number(id) + 1 }))).finding).toMatchObject({
+it('keys that differ are critical, also after a compaction', async () => {
+  expect((await compare(mixed, (id, revision) => (revision < 12 ? fail('compacted') : id))).finding).toMatchObject({
     level: 'critical',
-    text: expect.stringContaining('m0 has the hash 1, m1 has the hash 2'),
+    text: expect.stringContaining('at revision 12: m1 differs from m0 in the key k'),
   });
+});
+
+it('keys that cannot be read are not reported as the same', async () => {
   const unchecked = { finding: expect.objectContaining({ level: 'unchecked' }) };
-  expect(await compare(mixed, (id) => ({ hash: Number(id), compact_revision: id }))).toEqual(unchecked);
+  expect(await compare(mixed, () => fail('compacted'))).toEqual(unchecked);
   expect(await compare(mixed, refuse)).toEqual(unchecked);
 });

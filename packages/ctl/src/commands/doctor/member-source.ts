@@ -3,16 +3,18 @@ import type { Certificate, ClusterSource, GivenEndpoint, MemberView } from '@quo
 import { fromJson, gatewayMethod, toJson } from '@quorate/grpc-server/internal';
 import { hostTimerMsMax } from '@quorate/ports';
 import { keyText } from '@quorate/ports/internal';
-import { hexId, type MemberListResponse, services } from '@quorate/protocol';
-import { metricsOfUnreadyMember, patientHashMs, remoteFirst } from '@quorate/protocol/internal';
+import { hexId, type MemberListResponse, type RangeRequest, type RangeResponse, services } from '@quorate/protocol';
+import { metricsOfUnreadyMember, remoteFirst } from '@quorate/protocol/internal';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { fetchPage } from '../../connection/fetch-page.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
+import { ElapsedTime } from '../../progress/elapsed-time.ts';
 import { certificateProblemAt, visibleCertificates } from './visible-certificates.ts';
 
 const { MemberList } = services['etcdserverpb.Cluster'];
-const { HashKV, Status } = services['etcdserverpb.Maintenance'];
+const { Range } = services['etcdserverpb.KV'];
+const { Status } = services['etcdserverpb.Maintenance'];
 
 /** The page of metrics at an endpoint. */
 export interface EndpointMetrics {
@@ -57,10 +59,8 @@ export class MemberSource implements ClusterSource {
     const method = gatewayMethod(`/v3/${path}`);
     if (method === undefined) throw new Error(`the gateway has no method ${path}`);
     const endpoint = memberId === undefined ? undefined : await this.#endpointOf(memberId);
-    const isLong = method.path === HashKV.path && !this.#context.flags.isGiven('command-timeout');
-    const options = { endpoint, ...(isLong && { timeoutMs: patientHashMs }) };
     try {
-      let response = await this.#cluster.read(method, fromJson(method.request, request), options);
+      let response = await this.#cluster.read(method, fromJson(method.request, request), { endpoint });
       if (method.path === MemberList.path && memberId === undefined) {
         this.#list = await this.#longestList(response as MemberListResponse);
         this.#chosen.clear();
@@ -70,6 +70,19 @@ export class MemberSource implements ClusterSource {
     } catch (error) {
       throw withCause(error, endpoint);
     }
+  }
+
+  /** Without the detour through JSON, for large amounts. */
+  async range(request: RangeRequest, memberId: string): Promise<RangeResponse> {
+    const endpoint = await this.#endpointOf(memberId);
+    return this.#cluster
+      .read(Range, request, { endpoint })
+      .catch((error) => Promise.reject(withCause(error, endpoint)));
+  }
+
+  /** Shows on a terminal for how long something has been going on. */
+  showElapsed(what: string): Disposable {
+    return new ElapsedTime(this.#context.io.stderr, what);
   }
 
   async fetchText(path: string, memberId: string): Promise<string> {

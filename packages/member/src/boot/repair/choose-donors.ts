@@ -11,7 +11,7 @@ export interface Donor {
   readonly isLearner?: boolean;
 }
 
-type HashOf = (urls: readonly string[], revision: number) => Promise<MemberHash>;
+type HashOf = (urls: readonly string[], revision: number) => Promise<MemberHash | undefined>;
 
 interface DonorHash extends MemberHash {
   readonly donor: Donor;
@@ -19,7 +19,8 @@ interface DonorHash extends MemberHash {
 
 /**
  * Compares the keys of the members that respond, because intact pages may hold wrong data. Resolves with those that
- * agree, or with all if none responds. Rejects if they differ and no majority of the `voters` agrees.
+ * agree, or with all if none responds. Rejects if they differ and no majority of the `voters` agrees. Those
+ * that run etcd cannot be compared yet, so they come last.
  */
 export async function chooseDonors(
   donors: readonly Donor[],
@@ -28,9 +29,22 @@ export async function chooseDonors(
   logger: Logger,
 ): Promise<readonly Donor[]> {
   if (donors.length < 2) return donors;
+  const etcd = new Set<readonly string[]>();
+  const noteEtcd: HashOf = async (urls, revision) => (await hashOf(urls, revision)) ?? void etcd.add(urls);
+  const compared = await compare(donors, voters, noteEtcd, logger);
+  if (etcd.size === 0) return compared ?? donors;
+  logger.warn('members that run etcd are not compared before fetching a database', {
+    reason: 'a hash would stall them, so the copy is compared with them afterwards',
+    'peer-urls': [...etcd].flat(),
+  });
+  return compared ? [...compared, ...donors.filter(({ peerUrls }) => etcd.has(peerUrls))] : donors;
+}
+
+/** Undefined if no member gives a hash. */
+async function compare(donors: readonly Donor[], voters: number, hashOf: HashOf, logger: Logger) {
   for (let attempt = 1; ; attempt++) {
     const current = await ask(donors, 0, hashOf);
-    if (current.length === 0) return donors;
+    if (current.length === 0) return undefined;
     const compactRevision = Math.max(...current.map((answer) => answer.compactRevision));
     const isComparable = (answer: DonorHash) => answer.compactRevision === compactRevision;
     const recent = current.filter(isComparable);
@@ -46,7 +60,7 @@ export async function chooseDonors(
       logger.warn('cannot compare the keys of all other members before fetching a database', {
         reason: 'they were compacted in between, or stopped responding',
         'compared-peer-urls': answers.flatMap(({ donor }) => donor.peerUrls),
-        'what-to-do': 'after the repair, compare the members with `etcdctl endpoint hashkv --cluster`',
+        'what-to-do': 'after the repair, compare the members with `quoratectl doctor`',
       });
     }
     return chosen;
@@ -68,7 +82,9 @@ function agreeing(answers: readonly DonorHash[], voters: number, revision: numbe
 }
 
 async function ask(donors: readonly Donor[], revision: number, hashOf: HashOf): Promise<DonorHash[]> {
-  const asked = donors.map(async (donor) => ({ ...(await hashOf(donor.peerUrls, revision)), donor }));
-  const results = await Promise.allSettled(asked);
-  return results.flatMap((result) => (result.status === 'fulfilled' && !result.value.isOutvoted ? [result.value] : []));
+  const asked = donors.map(async (donor) => {
+    const answer = await hashOf(donor.peerUrls, revision).catch(() => undefined);
+    return answer && !answer.isOutvoted ? [{ ...answer, donor }] : [];
+  });
+  return (await Promise.all(asked)).flat();
 }

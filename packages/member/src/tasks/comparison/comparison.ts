@@ -6,6 +6,7 @@ import type { ClusterMember } from '@quorate/snapshot';
 import type { RangeQuestion } from '../../replica/peers/agreement.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { judge, type MemberHash, type Opinion, type Verdict } from '../../state/hash-comparison.ts';
+import { EtcdComparison, type EtcdPeers } from './etcd-comparison.ts';
 
 /** A busy member with a slow disk hashes at least this many bytes of its database in a millisecond. */
 const hashedBytesPerMsMin = 10_000;
@@ -33,6 +34,8 @@ export interface ComparisonOptions {
    * answer in time: within `timeoutMs` if that is given.
    */
   readonly hashOf: (urls: readonly string[], revision: number, timeoutMs?: number) => Promise<MemberHash>;
+  /** If absent, no member runs etcd. */
+  readonly etcd?: EtcdPeers | undefined;
   /** Whether another member responds to its peers at all. If absent, every member is assumed to. */
   readonly responds?: (urls: readonly string[]) => Promise<boolean>;
 }
@@ -66,6 +69,8 @@ interface AllKeysOptions {
   readonly isLeader?: boolean;
   /** Waits for members that lag, but only until a majority agrees. */
   readonly needsOnlyMajority?: boolean;
+  /** The operator has asked for hashes, although etcd serves nobody meanwhile. Otherwise its keys are read. */
+  readonly hashesEtcd?: boolean;
 }
 
 /** Compares this member with the others, and reports its database as damaged if a majority differs from it. */
@@ -83,9 +88,10 @@ export class Comparison {
     return this.#conclude(await this.#gather(question));
   }
 
-  /** Compares the hash of a compaction, which etcd and Quorate members remember. */
-  ofCompaction(own: CompactionHash, timeoutMs?: number): Promise<Compared> {
-    return this.of(this.#hashKvQuestion(Promise.resolve(own), own.hashRevision, { timeoutMs }));
+  /** Compares the hash of a compaction. A member remembers it if it has finished that compaction since its start. */
+  ofCompaction(own: CompactionHash, options: Pick<AllKeysOptions, 'timeoutMs' | 'hashesEtcd'>): Promise<Compared> {
+    const question = this.#hashKvQuestion(Promise.resolve(own), own.hashRevision, options);
+    return this.of(this.#sparingEtcd(question, own.hashRevision, options));
   }
 
   /**
@@ -118,7 +124,7 @@ export class Comparison {
     return compared;
   }
 
-  /** Compares all keys with etcd's HashKV, for which every member reads its whole database. */
+  /** Compares all keys, for which every member reads its whole database. */
   async ofAllKeys(options: AllKeysOptions): Promise<Compared> {
     const { state, databaseNotes, id } = this.#member;
     const { store } = state;
@@ -130,7 +136,8 @@ export class Comparison {
       const asked = revision === store.revision && revision === store.compactRevision ? 0 : revision;
       const { finished = -1 } = readCompactMarks(store.backend);
       const own = store.hashKv(asked);
-      const found = await this.#gather(this.#hashKvQuestion(own, asked, options), options.needsOnlyMajority);
+      const question = this.#sparingEtcd(this.#hashKvQuestion(own, asked, options), revision, options);
+      const found = await this.#gather(question, options.needsOnlyMajority).finally(question.cancel);
       if (options.isLeader && found.suspectIds.length === 0) {
         isUnsteady = await this.#hasChanged(await own, asked, finished);
       }
@@ -190,6 +197,36 @@ export class Comparison {
       return isAwake === false ? Promise.reject(new Error('it does not respond')) : asking;
     };
     return { own, ask: (peer) => (options.needsOnlyMajority ? askIfAwake(peer) : ask(peer)) };
+  }
+
+  /** Reads the keys of members that run etcd instead of asking them. If those are the same, they get this one's hash. */
+  #sparingEtcd({ own, ask }: Question, revision: number, options: AllKeysOptions): Question & { cancel?(): void } {
+    const { clock, etcd: peers } = this.#options;
+    const { timeoutMs = hashMsMin, hashesEtcd } = options;
+    if (peers === undefined || hashesEtcd) return { own, ask };
+    const { store } = this.#member.state;
+    const keys = new EtcdComparison({ peers, store, clock, revision, timeoutMs, answerMsMax: hashMsMin });
+    const digestOf = (peer: ClusterMember, retries: number): Promise<number | undefined> =>
+      keys.digestOf(peer).catch((error: Error) => {
+        const lags = retries > 0 && error.message.includes('future revision');
+        return lags ? pause(clock, retryMs).then(() => digestOf(peer, retries - 1)) : Promise.reject(error);
+      });
+    return {
+      own,
+      cancel: () => keys.cancel(),
+      async ask(peer) {
+        if (await keys.runsEtcd(peer)) {
+          const digest = await digestOf(peer, options.needsOnlyMajority ? retriesMax : 0).catch(({ message }) =>
+            Promise.reject(new Error(`it runs etcd, and its keys cannot be read at its client port: ${message}`)),
+          );
+          return { hash: digest ?? (await own).hash };
+        }
+        const answer = await ask(peer);
+        if (answer.hash === (await own).hash || !(await keys.hasFoundEtcd())) return answer;
+        // Only the same kind of number can show that it forms a majority with etcd.
+        return { ...answer, hash: (await digestOf(peer, 0).catch(() => undefined)) ?? answer.hash };
+      },
+    };
   }
 
   async #gather({ own, ask }: Question, needsOnlyMajority = false): Promise<Compared> {

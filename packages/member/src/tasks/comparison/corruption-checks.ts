@@ -38,6 +38,9 @@ const alarmPauseMs = 2_000;
  */
 const compactionDelayMs = 60_000;
 
+/** Least time between two of these beside etcd, all of whose keys are read for it, in milliseconds. */
+const etcdRestMs = 3_600_000;
+
 /** For how long after its start a repaired member disarms the alarm, in milliseconds. A later one has another cause. */
 const disarmsForMs = 600_000;
 
@@ -50,6 +53,8 @@ export interface CorruptionChecksOptions extends ComparisonOptions {
   readonly ranges?: RangeCheckOptions;
   /** The same for the comparison of members, users and leases. */
   readonly states?: StateComparisonOptions;
+  /** Whether a connected member runs etcd. */
+  readonly includesEtcd?: (() => boolean) | undefined;
   /**
    * `--corrupt-check-time`: time between two comparisons of all members by the leader, in milliseconds; never if
    * absent.
@@ -144,13 +149,15 @@ export class CorruptionChecks {
   }
 
   start(): void {
-    const { ranges, states, periodicMs, compactionMs, repairsDivergence } = this.#options;
+    const { ranges, states, periodicMs, compactionMs, repairsDivergence, includesEtcd } = this.#options;
     if (ranges) this.#compareRanges(ranges);
     if (states) this.#compareStates(new StateComparison(this.#member, states));
     if (this.#isInitialCheckOpen) this.#finishInitialCheck();
     if (periodicMs !== undefined) this.#comparePeriodically(periodicMs);
     if (compactionMs !== undefined) this.#compareCompactionsAsLeader(compactionMs);
-    if (repairsDivergence || (periodicMs ?? compactionMs) !== undefined) this.#confirmCopies();
+    if (repairsDivergence || (periodicMs ?? compactionMs) !== undefined) this.#confirmCopies(() => true);
+    // Members that run etcd are not compared before one of them gives its database.
+    else if (includesEtcd) this.#confirmCopies(() => this.#member.recentRepairs > 0 && includesEtcd());
     if (!repairsDivergence) return;
     this.#compareOwnCompactions();
     this.#settleAlarms();
@@ -199,7 +206,8 @@ export class CorruptionChecks {
         if (compared.suspectIds.length === 0) this.#reportPassed(compared);
       } else if (attempts === initialAttemptsMax) {
         this.#options.logger.warn('initial corruption check gave up; no other member could be compared', {
-          'what-to-do': 'compare the members with `etcdctl endpoint hashkv --cluster`',
+          errors: compared.errors,
+          'what-to-do': 'compare the members with `quoratectl doctor`',
         });
       }
     });
@@ -209,7 +217,7 @@ export class CorruptionChecks {
     this.#repeat(intervalMs, async () => {
       if (!this.#member.leadership.isLeader) return;
       const timeoutMs = hashMsMax(this.#member.state.sizeBytes);
-      const compared = await this.#comparison.ofAllKeys({ isLeader: true, timeoutMs });
+      const compared = await this.#comparison.ofAllKeys({ isLeader: true, timeoutMs, hashesEtcd: true });
       this.#raiseAlarms('same compact revision then hashes must match', compared);
       this.#options.logger.info('finished peer corruption check', peersChecked(compared));
     });
@@ -221,7 +229,7 @@ export class CorruptionChecks {
     this.#repeat(intervalMs, async () => {
       for (const own of this.#member.leadership.isLeader ? this.#member.state.store.compactionHashes() : []) {
         if (own.hashRevision <= agreedRevision) return;
-        const compared = await this.#comparison.ofCompaction(own);
+        const compared = await this.#comparison.ofCompaction(own, { hashesEtcd: true });
         const { revision, comparedIds, isUnanimous } = compared;
         this.#raiseAlarms('Detected compaction hash mismatch', compared);
         if (isUnanimous) agreedRevision = revision;
@@ -235,14 +243,18 @@ export class CorruptionChecks {
   #compareOwnCompactions(): void {
     const { clock } = this.#options;
     let waiting: { readonly own: CompactionHash; dueMs: number } | undefined;
+    let restUntilMs = 0;
     this.#repeat(alarmPauseMs, async () => {
       const hashes = this.#member.state.store.compactionHashes();
       if (waiting && Number.isFinite(waiting.dueMs)) {
         if (clock.monotonicMs() < waiting.dueMs) return;
         waiting.dueMs = Number.POSITIVE_INFINITY;
         // The hash of a database that has been replaced since says nothing about this one.
-        if (hashes.length > 0 && this.#needsHashKv())
-          await this.#comparison.ofCompaction(waiting.own, this.#backgroundMsMax);
+        const startMs = clock.monotonicMs();
+        if (hashes.length > 0 && startMs >= restUntilMs && this.#needsHashKv()) {
+          if (this.#options.includesEtcd?.()) restUntilMs = startMs + etcdRestMs;
+          await this.#comparison.ofCompaction(waiting.own, { timeoutMs: this.#backgroundMsMax });
+        }
       }
       const [own] = hashes;
       if (own && own !== waiting?.own) waiting = { own, dueMs: clock.monotonicMs() + compactionDelayMs };
@@ -250,15 +262,19 @@ export class CorruptionChecks {
   }
 
   /** Lets members that hash no ranges confirm a copied database. */
-  #confirmCopies(): void {
-    const { clock } = this.#options;
+  #confirmCopies(isWanted: () => boolean): void {
+    const { clock, logger } = this.#options;
     let [attempts, dueMs] = [0, 0];
     this.#repeat(alarmPauseMs, async () => {
       if (this.#member.databaseNotes.copy === undefined) attempts = 0;
-      else if (clock.monotonicMs() >= dueMs && this.#needsHashKv()) {
+      else if (clock.monotonicMs() >= dueMs && isWanted() && this.#needsHashKv()) {
         dueMs = clock.monotonicMs() + exponentialBackoffMs(++attempts, copyPauseMsMin, copyPauseMsMax);
         await this.#member.linearizableBarrier();
-        await this.#comparison.ofAllKeys({ timeoutMs: this.#backgroundMsMax });
+        const compared = await this.#comparison.ofAllKeys({ timeoutMs: this.#backgroundMsMax });
+        const { suspectIds, errors } = compared;
+        if (suspectIds.length > 0) logger.error('members have different keys', differenceFields(compared));
+        else if (this.#member.databaseNotes.copy !== undefined)
+          logger.warn('the copied database is not confirmed yet', { errors });
       }
     });
   }

@@ -4,12 +4,14 @@ import { type DatabaseRequest, decodeMembers } from '@quorate/member';
 import { PeerClient, type PeerHttp } from '@quorate/peer';
 import { silentLogger } from '@quorate/ports';
 import { SnapshotResponse, services } from '@quorate/protocol';
+import type { ReadRange } from '@quorate/protocol/internal';
 import type { ClientTls } from '../tls/client-tls.ts';
 import { timeoutSignal, Upstream } from '../upstream/upstream.ts';
 
+const { Range } = services['etcdserverpb.KV'];
 const { Snapshot, Status } = services['etcdserverpb.Maintenance'];
 
-/** Time for each question before the snapshot, in milliseconds. */
+/** Time for each call but the snapshot, in milliseconds. */
 const timeoutMs = 5_000;
 
 /** A snapshot of which nothing arrives for this many milliseconds is given up. */
@@ -18,16 +20,45 @@ const silenceMsMax = 60_000;
 /** Far above the 32 KiB of a snapshot's messages. */
 const messageBytesMax = 4 * 1024 * 1024;
 
-/**
- * Yields the database of the member with these peer URLs through etcd's own call, `Maintenance.Snapshot`. That goes to
- * its client URLs, so it must accept this member's certificate there, as `root` if authentication is on.
- */
+/** A section of the keys has a megabyte or two, unless the member has other keys than its guide. */
+const sectionBytesMax = 512 * 1024 * 1024;
+
+interface Dialing {
+  readonly http: PeerHttp;
+  readonly tls: ClientTls | undefined;
+}
+
+/** Yields the database of the member with these peer URLs through etcd's own call, `Maintenance.Snapshot`. */
 export async function* etcdSnapshot(
   urls: readonly string[],
   { clusterId }: DatabaseRequest,
   signal: AbortSignal,
-  { http, tls }: { readonly http: PeerHttp; readonly tls: ClientTls | undefined },
+  dialing: Dialing,
 ): AsyncGenerator<Uint8Array> {
+  const { upstream, isCorrupt } = await connect(urls, clusterId, dialing, messageBytesMax, signal);
+  try {
+    if (isCorrupt) throw new Error('it has the alarm CORRUPT');
+    yield* blobsOf(upstream, signal);
+  } finally {
+    upstream.close();
+  }
+}
+
+/** Reads ranges from the member with these peer URLs. */
+export async function openKeys(urls: readonly string[], clusterId: bigint, dialing: Dialing) {
+  const { upstream } = await connect(urls, clusterId, dialing, sectionBytesMax);
+  const read: ReadRange = (request) => upstream.ask(Range, request, { headers: [], signal: timeoutSignal(timeoutMs) });
+  return { read, close: () => upstream.close() };
+}
+
+/** The member must accept this one's certificate at its client URLs, as `root` if authentication is on. */
+async function connect(
+  urls: readonly string[],
+  clusterId: bigint,
+  { http, tls }: Dialing,
+  receiveBytesMax: number,
+  signal?: AbortSignal,
+): Promise<{ readonly upstream: Upstream; readonly isCorrupt: boolean }> {
   const view = await new PeerClient(http).members(urls, timeoutMs);
   const source = decodeMembers(view.members).find(({ peerUrls }) => peerUrls.some((url) => urls.includes(url)));
   if (view.clusterId !== clusterId || source === undefined) throw new Error('it is not a member of this cluster');
@@ -38,22 +69,18 @@ export async function* etcdSnapshot(
     keepaliveTimeoutMs: 20_000,
     pingsIdle: false,
   };
-  const limits = { sendBytesMax: messageBytesMax, receiveBytesMax: messageBytesMax };
+  const limits = { sendBytesMax: messageBytesMax, receiveBytesMax };
   let last: unknown = new Error('it has no client URL');
   // One at a time, because a URL such as localhost may lead to another server.
   for (const address of addresses) {
     const upstream = new Upstream([address], { ...settings, logger: silentLogger }, limits);
-    try {
-      const asked = { headers: [], signal: AbortSignal.any([signal, timeoutSignal(timeoutMs)]) };
-      const status = await upstream.ask(Status, {}, asked).catch((error: Error) => error);
-      if (status instanceof Error) last = status;
-      else if (status.header?.clusterId !== clusterId || status.header.memberId !== source.id) {
-        last = new Error(`another server responds at ${address.name}`);
-      } else if (status.errors.some((text) => isAlarmOf(source.id, text))) throw new Error('it has the alarm CORRUPT');
-      else return yield* blobsOf(upstream, signal);
-    } finally {
-      upstream.close();
-    }
+    const asked = { headers: [], signal: AbortSignal.any([timeoutSignal(timeoutMs), ...(signal ? [signal] : [])]) };
+    const status = await upstream.ask(Status, {}, asked).catch((error: Error) => error);
+    if (status instanceof Error) last = status;
+    else if (status.header?.clusterId !== clusterId || status.header.memberId !== source.id) {
+      last = new Error(`another server responds at ${address.name}`);
+    } else return { upstream, isCorrupt: status.errors.some((text) => isAlarmOf(source.id, text)) };
+    upstream.close();
   }
   throw last;
 }
