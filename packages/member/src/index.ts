@@ -4,7 +4,6 @@ export { type GivenMemberOptions, Member } from './assembly/member.ts';
 export type { MemberBootstrap } from './boot/join/joiner.ts';
 export type { DatabaseRequest, RepairOptions } from './boot/repair/repair-options.ts';
 export type { Credentials } from './replica/authorization/callers.ts';
-export type { LeaseTimeToLive } from './replica/lease/lease-requests.ts';
 export type { MemberEnd } from './replica/lifecycle.ts';
 export type { RaftLogWriter } from './replica/loop/raft-log-writer.ts';
 export type { MemberOptions } from './replica/member-options.ts';
@@ -41,4 +40,4 @@ export { CorruptionChecks, type CorruptionChecksOptions } from './tasks/comparis
 // Connections to other members.
 
 export type { PeerHandler, SnapshotBody } from '@quorate/protocol';
-export type { PeerTransport, RemoteMembers } from './replica/peers/peer-transport.ts';
+export type { LeaseTimeToLive, PeerTransport, RemoteMembers } from './replica/peers/peer-transport.ts';

@@ -28,6 +28,7 @@ export {
   sectionKeysMax,
   sectionsAt,
 } from './key-sections.ts';
+export { decodeLongList, encodeLongList } from './long-list.ts';
 export { type KeyUse, keysOfTxn, type MethodRow, methodRows, rowFor, rowOf, type TxnPath } from './method-table.ts';
 export {
   announcedLogEnd,

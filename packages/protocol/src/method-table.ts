@@ -33,9 +33,10 @@ export interface MethodRow<Request = never> {
   /**
    * When a member catches up with the leader before it looks at the caller. `with-auth`: while authentication is on.
    * `if-led`: the same, but it goes on if that fails. `patiently`: the same, but it waits for as long as that takes.
-   * An entry with its caller needs none of them.
+   * `if-refused`: only before it refuses the caller, since the handler catches up as far as it must. An entry with its
+   * caller needs none of them.
    */
-  readonly catchesUp: 'always' | 'with-auth' | 'if-led' | 'patiently' | 'never';
+  readonly catchesUp: 'always' | 'with-auth' | 'if-led' | 'patiently' | 'if-refused' | 'never';
   /** Which learners serve it: also those that run etcd, or only ours. */
   readonly learners: 'all' | 'ours' | 'none';
   /** What a proxy with a namespace does with it. It refuses what would show keys outside the namespace. */
@@ -175,7 +176,7 @@ const table: Table = {
       ...status,
       namespace: 'translate',
       gateway: ['lease/timetolive', 'kv/lease/timetolive'],
-      variants: [[({ keys }) => keys, { lease: ({ id }) => id, catchesUp: 'with-auth' }]],
+      variants: [[({ keys }) => keys, { lease: ({ id }) => id, catchesUp: 'if-refused' }]],
     },
     LeaseLeases: { ...status, gateway: ['lease/leases', 'kv/lease/leases'] },
   },

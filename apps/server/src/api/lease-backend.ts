@@ -1,5 +1,6 @@
 import type { LeaseBackend } from '@quorate/grpc-server';
 import { LeaseGrantResponse, LeaseTimeToLiveResponse, ResponseHeader, services } from '@quorate/protocol';
+import type { Slices } from '@quorate/sharing';
 import type { Activity } from '../activity/activity.ts';
 import { requireReadable } from './authorize.ts';
 import type { Pipeline } from './pipeline.ts';
@@ -8,6 +9,9 @@ const { LeaseGrant, LeaseRevoke, LeaseKeepAlive, LeaseTimeToLive, LeaseLeases } 
 
 /** Ids chosen by the server are positive as signed 64-bit integers. */
 const positiveIdMask = (1n << 63n) - 1n;
+
+/** Leases that are listed in about a millisecond. */
+const sliceLength = 10_000;
 
 /** A member's leases: granted and revoked through the log, renewed on the leader. */
 export function createLeaseBackend(pipeline: Pipeline, activity?: Activity): LeaseBackend {
@@ -32,12 +36,15 @@ export function createLeaseBackend(pipeline: Pipeline, activity?: Activity): Lea
     );
     return { header: ResponseHeader.create({ revision }) };
   });
-  const renew = pipeline.operation(LeaseKeepAlive, async ({ request }) => (await member.leases.renew(request.id)) ?? 0);
+  const renew = pipeline.operation(
+    LeaseKeepAlive,
+    ({ request: { id } }) => member.leases.renewAtOnce(id) ?? member.leases.renew(id).then((ttl) => ttl ?? 0),
+  );
   const leases = pipeline.operation(LeaseLeases, async ({ caller, call }) => {
     const header = ResponseHeader.create({ revision: member.state.store.revision });
     const ids = await member.state.lessor.leases(() => call.cancelled);
     await requireReadable(member, caller, ids);
-    return { header, leases: ids.map((id) => ({ id })) };
+    return { header, leases: await member.state.store.sharing.reads.run(() => statusesOf(ids)) };
   });
   return {
     grant: (request, _raw, call) => grant(request, call),
@@ -45,12 +52,19 @@ export function createLeaseBackend(pipeline: Pipeline, activity?: Activity): Lea
     renew: (id, call) => renew({ id }, call),
     leases: (call) => leases({}, call),
     timeToLive: pipeline.operation(LeaseTimeToLive, async ({ request: { id, keys }, caller, call }) => {
+      const rules = member.state.auth.revision;
       const { revision, lease } = await member.leases.timeToLive(id, keys, () => call.cancelled);
       const header = ResponseHeader.create({ revision });
       if (!lease) return LeaseTimeToLiveResponse.create({ header, id, ttl: -1 });
-      // The leader's answer may include keys that this member does not have yet.
-      await requireReadable(member, caller, lease.keys);
+      // The leader's answer may include keys that this member does not have yet. Under new rules, the pipeline asks again.
+      if (keys && rules === member.state.auth.revision) await requireReadable(member, caller, lease.keys);
       return { header, id, ttl: lease.remainingTtl, grantedTtl: lease.grantedTtl, keys: [...lease.keys] };
     }),
   };
+}
+
+function* statusesOf(ids: readonly bigint[]): Slices<{ id: bigint }[]> {
+  const statuses: { id: bigint }[] = [];
+  for (const id of ids) if (statuses.push({ id }) % sliceLength === 0) yield;
+  return statuses;
 }

@@ -111,8 +111,9 @@ export class Operation<Request> implements WriteListener<unknown> {
 
   start(mayWait: boolean): void {
     const { catchesUp } = this.row;
+    const isForAuth = catchesUp !== 'never' && catchesUp !== 'if-refused';
     this.#mayCatchUp = mayWait;
-    if (mayWait && (catchesUp === 'always' || (catchesUp !== 'never' && this.#rulesNow() !== 0))) this.#catchUp();
+    if (mayWait && (catchesUp === 'always' || (isForAuth && this.#rulesNow() !== 0))) this.#catchUp();
     else this.#identify();
   }
 
@@ -159,7 +160,8 @@ export class Operation<Request> implements WriteListener<unknown> {
       authorize(this.#pipeline.member, this.row, this.request, caller);
     } catch (error) {
       // A write needs the leader anyway, and this member may not know of a recent grant yet.
-      if (!(error instanceof AuthError && this.#mayCatchUp && this.row.entry)) throw error;
+      const needsLeader = this.row.entry || this.row.catchesUp === 'if-refused';
+      if (!(error instanceof AuthError && this.#mayCatchUp && needsLeader)) throw error;
       this.#catchUp();
       return;
     }

@@ -1,11 +1,25 @@
+import { availableParallelism } from 'node:os';
 import { hash, hashSync, verify } from '@node-rs/bcrypt';
 import type { Passwords } from '@quorate/auth';
 import type { Logger } from '@quorate/ports';
+import { Gate } from '@quorate/sharing';
 
 const costs = { min: 4, max: 31, fallback: 10 };
 
 /** bcrypt ignores everything after this many bytes. */
 const passwordBytesMax = 72;
+
+/**
+ * How many passwords are hashed at a time. That leaves one processor to the event loop, and two threads of Node's pool
+ * to the database.
+ */
+export const hashesMax: number = Math.max(
+  1,
+  Math.min(availableParallelism() - 1, (Number(process.env.UV_THREADPOOL_SIZE) || 4) - 2),
+);
+
+/** Shared by all members in this process, like the pool. */
+const hashes = new Gate({ sizeMax: hashesMax });
 
 /** Uses the prefix that every version of etcd writes. Hashes with `$2a$` and `$2b$` are otherwise the same. */
 function withEtcdPrefix(text: string): string {
@@ -41,9 +55,9 @@ export function bcryptPasswords(givenCost: number, logger: Logger): Passwords {
       if (Buffer.byteLength(password) > passwordBytesMax) {
         throw new Error(`bcrypt: password length exceeds ${passwordBytesMax} bytes`);
       }
-      return withEtcdPrefix(await hash(password, cost));
+      return withEtcdPrefix(await hashes.run(() => hash(password, cost)));
     },
-    matches: async (password, hashed) => verify(password, hashed),
+    matches: (password, hashed) => hashes.run(() => verify(password, hashed)),
     hashNow: (password) => withEtcdPrefix(hashSync(password, cost)),
   };
 }

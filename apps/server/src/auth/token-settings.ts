@@ -1,10 +1,9 @@
-import { availableParallelism } from 'node:os';
 import { AuthError, type SignedTokens } from '@quorate/auth';
 import type { AuthOptions } from '@quorate/member';
 import { type Logger, splitList } from '@quorate/ports';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { ReadFile } from '../tls/tls-material.ts';
-import { bcryptPasswords } from './bcrypt-passwords.ts';
+import { bcryptPasswords, hashesMax } from './bcrypt-passwords.ts';
 
 /** etcd's text for every invalid `--auth-token`; the log has the details. */
 const invalidOptions = 'auth: invalid auth options';
@@ -66,14 +65,11 @@ async function tokensOf(
   }
 }
 
-/**
- * Returns the authentication settings from the flags. Rejects with etcd's error if `--auth-token` is invalid. Password
- * checks use at most half of the processors, and at most two of the four threads that also write to the disk.
- */
+/** Returns the authentication settings from the flags. Rejects with etcd's error if `--auth-token` is invalid. */
 export async function authOptions(config: ServerConfig, logger: Logger): Promise<AuthOptions> {
   return {
     tokens: await tokenSettings(config.authToken, config.authTokenTtlSeconds, logger),
     passwords: bcryptPasswords(config.bcryptCost, logger),
-    passwordChecksMax: availableParallelism() >= 4 ? 2 : 1,
+    passwordChecksMax: hashesMax,
   };
 }

@@ -71,7 +71,7 @@ export async function offerServices(
   const auditLog =
     config.auditLog &&
     new AuditLog(openLogFile(config.auditLog.path, config.auditLog.rotation), log.named('audit/audit-log.ts'));
-  const activity = new Activity(clock, (id) => member.state.lessor.lookup(id)?.keys.size);
+  const activity = new Activity(clock, (id) => member.state.lessor.keyCount(id));
   const logger = log.named('api/etcd-backend.ts');
   const identity = new CallIdentity(member, config.clientTls.clientCertAuth, logger);
   const trace = tracing && ((call: Call) => tracing.begin(call, member));

@@ -1,13 +1,7 @@
 import { encodeMembers, type Member, MemberError, type MemberHash } from '@quorate/member';
 import { PeerRequestError, type PeerRequests } from '@quorate/peer';
 import type { Failpoints } from '@quorate/ports';
-import {
-  HashKVResponse,
-  LeaseInternalResponse,
-  LeaseKeepAliveResponse,
-  LeaseTimeToLiveResponse,
-  ResponseHeader,
-} from '@quorate/protocol';
+import { HashKVResponse, LeaseKeepAliveResponse, LeaseTimeToLiveResponse, ResponseHeader } from '@quorate/protocol';
 
 const notFound = 404;
 const requestTimeout = 408;
@@ -54,13 +48,13 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
       await failpoints?.hit('beforeServeHTTPLeaseRenew');
       return member.leases.renewAllHere(ids);
     },
-    leaseTimeToLive: async ({ leaseTimeToLiveRequest: request }) => {
+    leaseTimeToLive: async ({ leaseTimeToLiveRequest: request }, asker) => {
       if (!request) return undefined;
-      const { revision, lease } = await member.leases.timeToLiveHere(request.id, request.keys).catch(tooLate);
+      const { revision, lease } = await member.leases.timeToLiveHere(request.id, request.keys, asker).catch(tooLate);
       if (!lease) return undefined;
-      const { remainingTtl, grantedTtl, keys } = lease;
+      const { remainingTtl, grantedTtl, keys, authRevision = 0 } = lease;
       const answer = { header: header(revision), id: request.id, ttl: remainingTtl, grantedTtl, keys: [...keys] };
-      return LeaseInternalResponse.create({ leaseTimeToLiveResponse: LeaseTimeToLiveResponse.create(answer) });
+      return { leaseTimeToLiveResponse: LeaseTimeToLiveResponse.create(answer), authRevision };
     },
     downgradeEnabled: async () => {
       await member.linearizableBarrier();

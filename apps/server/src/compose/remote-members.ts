@@ -18,12 +18,14 @@ export function remoteMembers(http: PeerHttp): RemoteMembers {
     serverVersion: (urls) => client.serverVersion(urls, versionTimeoutMs),
     renewLease: (leaderUrls, id, timeoutMs = leaseTimeoutMs) => client.renewLease(leaderUrls(), id, timeoutMs),
     renewLeases: (urls, ids, timeoutMs) => client.renewLeases(urls, ids, timeoutMs),
-    leaseTimeToLive: async (leaderUrls, id, withKeys, timeoutMs = leaseTimeoutMs) => {
+    leaseTimeToLive: async (leaderUrls, id, withKeys, timeoutMs = leaseTimeoutMs, asker = undefined) => {
       const asked = LeaseTimeToLiveRequest.create({ id, keys: withKeys });
       const request = LeaseInternalRequest.create({ leaseTimeToLiveRequest: asked });
-      const response = await client.leaseTimeToLive(leaderUrls(), request, timeoutMs);
+      const response = await client.leaseTimeToLive(leaderUrls(), request, timeoutMs, asker);
       const answer = response?.leaseTimeToLiveResponse;
-      return answer && { grantedTtl: answer.grantedTtl, remainingTtl: answer.ttl, keys: answer.keys };
+      if (!answer) return undefined;
+      const { grantedTtl, ttl: remainingTtl, keys } = answer;
+      return { grantedTtl, remainingTtl, keys, authRevision: response.authRevision ?? 0 };
     },
     promote: async (urls, id, authorization) => {
       try {

@@ -38,7 +38,7 @@ export function etcdServices(backend: EtcdBackend, options: Partial<EtcdServiceO
     methods: [
       ...kvMethods(backend, limits),
       ...watchMethods(backend, { ...limits, sharing }, watchMeasures),
-      ...leaseMethods(backend),
+      ...leaseMethods(backend, sharing),
       ...clusterMethods(backend),
       ...maintenanceMethods(backend),
       ...authMethods(backend),

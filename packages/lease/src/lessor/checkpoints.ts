@@ -2,19 +2,28 @@ import { type Clock, knob, type Timer } from '@quorate/ports';
 import { DueQueue } from './due-queue.ts';
 import type { Lease } from './lease.ts';
 import type { Checkpoint, LessorOptions } from './lessor-options.ts';
+import { ShardedMap } from './sharded-map.ts';
 
 /** Shortest time between two rounds, and the maximum number of checkpoints per request. The numbers are etcd's. */
 const roundIntervalMs = 500;
 const checkpointsPerRequest = knob('checkpointsPerRequest', 1_000, 1);
+
+/** Leases that a round looks at, in a few milliseconds. The others wait for the next one. */
+const leasesPerRoundMax = 5_000;
 
 /** Regularly reports the remaining time of long leases, so that they do not start over with a new leader. */
 export class Checkpoints {
   readonly #clock: Clock;
   readonly #intervalSeconds: number;
   readonly #report: ((checkpoints: readonly Checkpoint[]) => Promise<unknown>) | undefined;
-  readonly #queue = new DueQueue<Lease>();
+  readonly #queue = new DueQueue<Lease>({
+    get: (lease) => lease.checkpointPosition,
+    set: (lease, position) => {
+      lease.checkpointPosition = position;
+    },
+  });
   /** The leases that have a checkpoint. Every round looks whether they must be cancelled. */
-  readonly #standing = new Set<Lease>();
+  readonly #standing = new ShardedMap<bigint, Lease>();
   #timer: Timer | undefined;
   #timerDueMs = 0;
   #nextRoundMs = 0;
@@ -30,12 +39,17 @@ export class Checkpoints {
   /** Schedules the next checkpoint of a lease, if the lease lasts that long. */
   plan(lease: Lease): void {
     if (this.#report === undefined) return;
-    if (lease.checkpointedTtl > 0) this.#standing.add(lease);
-    else this.#standing.delete(lease);
+    if (lease.checkpointedTtl > 0) this.#standing.set(lease.id, lease);
+    else this.#standing.delete(lease.id);
     if (lease.remainingTtl > this.#intervalSeconds) {
       this.#queue.set(lease, this.#clock.monotonicMs() + this.#intervalSeconds * 1000);
     }
     this.#arm();
+  }
+
+  /** Whether a renewal of the lease has to wait for the log. */
+  mustCancel(lease: Lease): boolean {
+    return this.#report !== undefined && (lease.checkpointedTtl !== 0 || lease.isCheckpointSent);
   }
 
   /**
@@ -44,7 +58,7 @@ export class Checkpoints {
    * promise resolves.
    */
   cancelSent(lease: Lease): Promise<void> | undefined {
-    if (this.#report === undefined || (lease.checkpointedTtl === 0 && !lease.isCheckpointSent)) return undefined;
+    if (this.#report === undefined || !this.mustCancel(lease)) return undefined;
     if (lease.cancellation) return lease.cancellation;
     const cancellation = this.#report([{ id: lease.id, remainingTtl: 0 }])
       .then(() => {
@@ -60,7 +74,7 @@ export class Checkpoints {
 
   forget(lease: Lease): void {
     this.#queue.delete(lease);
-    this.#standing.delete(lease);
+    this.#standing.delete(lease.id);
   }
 
   stop(): void {
@@ -91,7 +105,7 @@ export class Checkpoints {
 
   #takeDue(nowMs: number): Checkpoint[] {
     const checkpoints: Checkpoint[] = [];
-    while (checkpoints.length < checkpointsPerRequest.max) {
+    for (let seen = 0; seen < leasesPerRoundMax && checkpoints.length < checkpointsPerRequest.max; seen++) {
       const lease = this.#queue.takeDue(nowMs);
       if (lease === undefined) break;
       const remainingTtl = Math.ceil((lease.deadlineMs - nowMs) / 1000);
@@ -105,9 +119,15 @@ export class Checkpoints {
 
   /** Also puts off the checkpoints that are due, in case they count again later. */
   #cancellations(nowMs: number): Checkpoint[] {
-    for (let lease = this.#queue.takeDue(nowMs); lease !== undefined; lease = this.#queue.takeDue(nowMs)) {
+    for (let seen = 0; seen < leasesPerRoundMax; seen++) {
+      const lease = this.#queue.takeDue(nowMs);
+      if (lease === undefined) break;
       this.#queue.set(lease, nowMs + this.#intervalSeconds * 1000);
     }
-    return [...this.#standing].slice(0, checkpointsPerRequest.max).map(({ id }) => ({ id, remainingTtl: 0 }));
+    const cancellations: Checkpoint[] = [];
+    for (const id of this.#standing.keys()) {
+      if (cancellations.push({ id, remainingTtl: 0 }) === checkpointsPerRequest.max) break;
+    }
+    return cancellations;
   }
 }

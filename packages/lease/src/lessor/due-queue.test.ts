@@ -6,7 +6,8 @@ it('values come out by their latest times, each once', () => {
   const change = fc.record({ value: fc.nat(40), dueMs: fc.nat(1_000), isDeletion: fc.boolean() });
   fc.assert(
     fc.property(fc.array(change, { maxLength: 300, size: 'max' }), fc.nat(1_000), (changes, nowMs) => {
-      const queue = new DueQueue<number>();
+      const at = new Map<number, number>();
+      const queue = new DueQueue<number>({ get: (value) => at.get(value) ?? 0, set: (value, to) => at.set(value, to) });
       const times = new Map<number, number>();
       for (const { value, dueMs, isDeletion } of changes) {
         if (isDeletion) {

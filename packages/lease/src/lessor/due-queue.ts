@@ -1,7 +1,8 @@
-interface Item<T> {
-  readonly value: T;
-  dueMs: number;
-  place: number;
+/** Where values keep their position in one queue. A map would take more memory than the queue itself. */
+export interface Positions<T> {
+  /** May return anything for a value that is not in the queue. */
+  get(value: T): number;
+  set(value: T, position: number): void;
 }
 
 /**
@@ -9,87 +10,74 @@ interface Item<T> {
  * therefore be moved, and leaves no old entry behind.
  */
 export class DueQueue<T> {
-  readonly #heap: Item<T>[] = [];
-  readonly #items = new Map<T, Item<T>>();
+  readonly #positions: Positions<T>;
+  #values: T[] = [];
+  #duesMs: number[] = [];
+
+  constructor(positions: Positions<T>) {
+    this.#positions = positions;
+  }
 
   get size(): number {
-    return this.#heap.length;
+    return this.#values.length;
   }
 
   /** When the first value is due; `Infinity` if the queue is empty. */
   get nextDueMs(): number {
-    return this.#heap[0]?.dueMs ?? Number.POSITIVE_INFINITY;
+    return this.#duesMs[0] ?? Number.POSITIVE_INFINITY;
   }
 
   /** Adds a value, or changes its due time. */
   set(value: T, dueMs: number): void {
-    const known = this.#items.get(value);
-    if (known === undefined) {
-      const item = { value, dueMs, place: this.#heap.length };
-      this.#items.set(value, item);
-      this.#heap.push(item);
-      this.#rise(item);
-      return;
-    }
-    const isEarlier = dueMs < known.dueMs;
-    known.dueMs = dueMs;
-    if (isEarlier) this.#rise(known);
-    else this.#sink(known);
+    const position = this.#positions.get(value);
+    this.#settle(value, dueMs, this.#values[position] === value ? position : this.size);
   }
 
   delete(value: T): void {
-    const item = this.#items.get(value);
-    if (item === undefined) return;
-    this.#items.delete(value);
-    const last = this.#heap.pop() as Item<T>;
-    if (last === item) return;
-    this.#put(last, item.place);
-    this.#rise(last);
-    this.#sink(last);
+    const position = this.#positions.get(value);
+    if (this.#values[position] !== value) return;
+    const last = this.#values.pop() as T;
+    const dueMs = this.#duesMs.pop() as number;
+    if (last !== value) this.#settle(last, dueMs, position);
   }
 
   /** Removes and returns the first value that is due; undefined if there is none. */
   takeDue(nowMs: number): T | undefined {
-    const first = this.#heap[0];
-    if (first === undefined || first.dueMs > nowMs) return undefined;
-    this.delete(first.value);
-    return first.value;
+    const [first] = this.#values;
+    if (first === undefined || this.nextDueMs > nowMs) return undefined;
+    this.delete(first);
+    return first;
   }
 
   clear(): void {
-    this.#heap.length = 0;
-    this.#items.clear();
+    this.#values = [];
+    this.#duesMs = [];
   }
 
-  #rise(item: Item<T>): void {
-    let { place } = item;
-    while (place > 0) {
-      const parentPlace = (place - 1) >>> 1;
-      const parent = this.#heap[parentPlace] as Item<T>;
-      if (parent.dueMs <= item.dueMs) break;
-      this.#put(parent, place);
-      place = parentPlace;
+  /** Moves a free position up or down until the value belongs there. */
+  #settle(value: T, dueMs: number, free: number): void {
+    const duesMs = this.#duesMs;
+    let position = free;
+    while (position > 0 && (duesMs[(position - 1) >> 1] as number) > dueMs) {
+      position = this.#move((position - 1) >> 1, position);
     }
-    this.#put(item, place);
-  }
-
-  #sink(item: Item<T>): void {
-    let { place } = item;
-    for (;;) {
-      let child = place * 2 + 1;
-      const [left, right] = [this.#heap[child], this.#heap[child + 1]];
-      if (left === undefined) break;
-      if (right !== undefined && right.dueMs < left.dueMs) child++;
-      const earlier = this.#heap[child] as Item<T>;
-      if (earlier.dueMs >= item.dueMs) break;
-      this.#put(earlier, place);
-      place = child;
+    for (let child = 2 * position + 1; child < duesMs.length; child = 2 * position + 1) {
+      if (child + 1 < duesMs.length && (duesMs[child + 1] as number) < (duesMs[child] as number)) child++;
+      if ((duesMs[child] as number) >= dueMs) break;
+      position = this.#move(child, position);
     }
-    this.#put(item, place);
+    this.#put(value, dueMs, position);
   }
 
-  #put(item: Item<T>, place: number): void {
-    item.place = place;
-    this.#heap[place] = item;
+  /** Returns the position that becomes free. */
+  #move(from: number, to: number): number {
+    this.#put(this.#values[from] as T, this.#duesMs[from] as number, to);
+    return from;
+  }
+
+  #put(value: T, dueMs: number, position: number): void {
+    this.#values[position] = value;
+    this.#duesMs[position] = dueMs;
+    this.#positions.set(value, position);
   }
 }

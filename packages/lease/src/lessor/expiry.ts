@@ -1,6 +1,7 @@
 import { type Clock, knob, type Timer } from '@quorate/ports';
 import { DueQueue } from './due-queue.ts';
 import type { Lease } from './lease.ts';
+import { leaseSliceItems } from './sort-slices.ts';
 
 /** Shortest time between two rounds, and the maximum number of leases that expire per round. The numbers are etcd's. */
 const roundIntervalMs = 500;
@@ -15,7 +16,14 @@ export class Expiry {
   readonly #clock: Clock;
   readonly #graceMs: number;
   readonly #onExpired: (leaseIds: readonly bigint[]) => void;
-  readonly #queue = new DueQueue<Lease>();
+  readonly #queue = new DueQueue<Lease>({
+    get: (lease) => lease.expiryPosition,
+    set: (lease, position) => {
+      lease.expiryPosition = position;
+    },
+  });
+  /** When the last pause ended. */
+  #resumedMs = Number.NEGATIVE_INFINITY;
   #timer: Timer | undefined;
   #timerDueMs = Number.POSITIVE_INFINITY;
   #nextRoundMs = 0;
@@ -60,7 +68,12 @@ export class Expiry {
   #round(dueMs: number): void {
     this.#disarm();
     const nowMs = this.#clock.monotonicMs();
-    if (nowMs - dueMs > stallMs) this.#grantGrace(nowMs);
+    if (nowMs - dueMs > stallMs) this.#resumedMs = nowMs;
+    if (!this.#grantGrace()) {
+      this.#nextRoundMs = nowMs;
+      this.#arm();
+      return;
+    }
     const expired: bigint[] = [];
     while (expired.length < expiriesPerRound.max) {
       const lease = this.#queue.takeDue(nowMs);
@@ -74,18 +87,16 @@ export class Expiry {
     if (expired.length > 0) this.#onExpired(expired);
   }
 
-  #grantGrace(nowMs: number): void {
-    const untilMs = nowMs + this.#graceMs;
-    const late: Lease[] = [];
-    for (;;) {
-      const lease = this.#queue.takeDue(nowMs);
-      if (lease === undefined) break;
-      late.push(lease);
-    }
-    for (const lease of late) {
+  /** Puts off a slice of the leases that ran out during the last pause. Returns whether none is left. */
+  #grantGrace(): boolean {
+    const untilMs = this.#resumedMs + Math.max(1, this.#graceMs);
+    for (let count = 0; count < leaseSliceItems.max; count++) {
+      const lease = this.#queue.takeDue(this.#resumedMs);
+      if (lease === undefined) return true;
       lease.deadlineMs = Math.max(lease.deadlineMs, untilMs);
       this.#queue.set(lease, untilMs);
     }
+    return false;
   }
 }
 
@@ -94,13 +105,13 @@ const expiriesPerSecond = knob('expiriesPerSecond', 750, 1);
 
 /**
  * Spreads out deadlines if too many leases would expire in the same second, because a change of leader extended all of
- * them at once. `deadlinesMs` must be sorted. Returns the new deadlines in the same order, none earlier than before.
+ * them at once. Returns a function that takes the deadlines in order, and returns each one or a later one.
  */
-export function spreadDeadlines(deadlinesMs: readonly number[]): number[] {
-  let windowMs = deadlinesMs[0] ?? 0;
-  let nextWindowMs = windowMs + 1000;
+export function deadlineSpreader(): (deadlineMs: number) => number {
+  let windowMs = 0;
+  let nextWindowMs = Number.NEGATIVE_INFINITY;
   let inWindow = 0;
-  return deadlinesMs.map((deadlineMs) => {
+  return (deadlineMs) => {
     if (deadlineMs > nextWindowMs) {
       windowMs = deadlineMs;
       nextWindowMs = windowMs + 1000;
@@ -112,5 +123,5 @@ export function spreadDeadlines(deadlinesMs: readonly number[]): number[] {
     const delayMs = (1000 * inWindow) / expiriesPerSecond.max - (deadlineMs - windowMs);
     nextWindowMs = windowMs + delayMs;
     return deadlineMs + Math.max(0, delayMs);
-  });
+  };
 }

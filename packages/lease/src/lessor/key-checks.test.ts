@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
 import { KeyChecks } from './key-checks.ts';
+import { SortedKeys } from './sorted-keys.ts';
 
 function attachedKeys(...names: string[]) {
-  const keys = new Set(names);
+  const keys = new SortedKeys();
+  for (const name of names) keys.add(name);
   const checks = new KeyChecks(keys);
   return {
     keys,
@@ -52,7 +54,7 @@ it('a key that is detached and attached again is checked again', () => {
 it('no more is remembered than there are keys and a few checks, and nothing is skipped', () => {
   const { keys, attach, check } = attachedKeys('a');
   check('u');
-  for (let round = 0; round < 1000; round++) {
+  for (let round = 0; round < 1100; round++) {
     attach('b');
     keys.delete('b');
   }

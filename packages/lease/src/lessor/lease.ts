@@ -1,11 +1,22 @@
 import type { Backend } from '@quorate/mvcc-store';
 import { LeaseRecord } from '@quorate/protocol';
-import { KeyChecks } from './key-checks.ts';
+import type { KeyChecks } from './key-checks.ts';
+import { ShardedMap } from './sharded-map.ts';
+import { leaseSliceItems } from './sort-slices.ts';
+import type { SortedKeys } from './sorted-keys.ts';
 
 /** etcd stores a TTL raised to its own minimum, which is at most this: 1.5 times the longest election timeout. */
 const minTtlSecondsMax = 75;
 
-/** A lease as stored on this member. */
+/** A member's time as the primary. */
+export interface Term {
+  /** From when on the time counts that leases have left; monotonic milliseconds. */
+  readonly startMs: number;
+  /** Whether they have only the time of their checkpoints left. */
+  readonly usesCheckpoints: boolean;
+}
+
+/** A lease as stored on this member. There may be millions, so it holds nothing that it does not need yet. */
 export class Lease {
   readonly id: bigint;
   /** Granted time to live in seconds. */
@@ -21,15 +32,17 @@ export class Lease {
   isCheckpointSent = false;
   /** Settles when the checkpoint that cancels the earlier ones is applied; undefined if none was sent. */
   cancellation: Promise<void> | undefined;
-  /** When the lease expires, by the primary's clock; `Infinity` on other members. */
+  /** The term in which `deadlineMs` and `isExpired` count. So a change of leader need not touch any lease. */
+  term: Term | undefined;
+  /** When the lease expires, by the primary's clock. */
   deadlineMs = Number.POSITIVE_INFINITY;
   /** Whether it has expired and is about to be revoked, so that it can no longer be renewed. */
   isExpired = false;
-  /** Attached keys, as strings with one character per byte. */
-  readonly keys = new Set<string>();
-  readonly keyChecks = new KeyChecks(this.keys);
-  /** Called when the lease is revoked, or when this member stops being the primary. */
-  readonly #endListeners: ((isRevoked: boolean) => void)[] = [];
+  keys: SortedKeys | undefined;
+  keyChecks: KeyChecks | undefined;
+  /** Its positions in the queues of expiries and of checkpoints. */
+  expiryPosition = 0;
+  checkpointPosition = 0;
 
   constructor(id: bigint, loggedTtl: number, checkpointedTtl: number, minTtlSeconds = 0) {
     this.id = id;
@@ -52,12 +65,11 @@ export class Lease {
     }, 1);
   }
 
-  onEnd(listener: (isRevoked: boolean) => void): void {
-    this.#endListeners.push(listener);
-  }
-
-  end(isRevoked: boolean): void {
-    for (const listener of this.#endListeners.splice(0)) listener(isRevoked);
+  /** When the lease expires in a term; `Infinity` on a member that is not the primary. */
+  deadlineIn(term: Term | undefined): number {
+    if (term === undefined) return Number.POSITIVE_INFINITY;
+    if (term === this.term) return this.deadlineMs;
+    return term.startMs + (term.usesCheckpoints ? this.remainingTtl : this.ttl) * 1000;
   }
 }
 
@@ -77,15 +89,32 @@ export function deleteLease(backend: Backend, id: bigint): void {
   backend.delete('lease', recordKey(id));
 }
 
+/** All leases of a database. */
+export interface StoredLeases {
+  readonly byId: ShardedMap<bigint, Lease>;
+  /** Their checksums, combined. */
+  readonly digest: number;
+}
+
 /**
- * All leases in a database. TTLs below the minimum are raised, because the minimum may have been lower when they were
- * granted.
+ * Reads the leases of a database that does not change meanwhile. TTLs below the minimum are raised, because the minimum
+ * may have been lower when they were granted.
  */
-export function readLeases(backend: Backend, minTtlSeconds: number): Lease[] {
-  const leases: Lease[] = [];
-  backend.bucket('lease').forEach((_, value) => {
-    const { id, ttl, remainingTtl } = LeaseRecord.decode(value as Uint8Array);
-    leases.push(new Lease(id, ttl, remainingTtl, minTtlSeconds));
-  });
-  return leases;
+export function* readLeases(backend: Backend, minTtlSeconds: number): Generator<void, StoredLeases> {
+  const byId = new ShardedMap<bigint, Lease>();
+  let digest = 0;
+  let cursor = backend.bucket('lease').cursor();
+  for (let isThere = cursor.first(); isThere; isThere = cursor.next()) {
+    const { id, ttl, remainingTtl } = LeaseRecord.decode(cursor.value as Uint8Array);
+    const lease = new Lease(id, ttl, remainingTtl, minTtlSeconds);
+    byId.set(id, lease);
+    digest ^= lease.checksum;
+    if (byId.size % leaseSliceItems.max > 0) continue;
+    const key = Uint8Array.from(cursor.key);
+    yield;
+    // A commit ends the transaction that the cursor belongs to.
+    cursor = backend.bucket('lease').cursor();
+    cursor.seek(key);
+  }
+  return { byId, digest };
 }

@@ -46,6 +46,6 @@ export interface LeaseInfo {
   readonly grantedTtl: number;
   /** Whole seconds left on the primary. On other members, the time that it would have left on a new primary. */
   readonly remainingTtl: number;
-  /** Attached keys in no particular order, as strings with one character per byte. */
+  /** Attached keys, as strings with one character per byte. They are copied when this is first read. */
   readonly keys: ReadonlySet<string>;
 }

@@ -1,12 +1,15 @@
 import type { Backend, LeaseKeeper } from '@quorate/mvcc-store';
 import { type Clock, exponentialBounds, type Failpoints, Histogram, knob } from '@quorate/ports';
-import { type Account, type Reads, Sharing, type Slices } from '@quorate/sharing';
+import { type Account, allAtOnce, Sharing, type Slices } from '@quorate/sharing';
 import { LeaseError } from '../lease-error.ts';
 import { Checkpoints } from './checkpoints.ts';
-import { Expiry, spreadDeadlines } from './expiry.ts';
-import { deleteLease, Lease, readLeases, saveLease } from './lease.ts';
+import { deadlineSpreader, Expiry } from './expiry.ts';
+import { KeyChecks, type RangeCheck } from './key-checks.ts';
+import { deleteLease, Lease, readLeases, type StoredLeases, saveLease, type Term } from './lease.ts';
 import type { Checkpoint, LeaseInfo, LessorOptions } from './lessor-options.ts';
+import { ShardedMap } from './sharded-map.ts';
 import { leaseSliceItems, sortSlices } from './sort-slices.ts';
+import { type KeyChunk, SortedKeys } from './sorted-keys.ts';
 
 /** The longest time to live, in seconds. The number is etcd's. */
 const ttlSecondsMax = 9_000_000_000;
@@ -31,28 +34,44 @@ export class Lessor implements LeaseKeeper {
   readonly #expiry: Expiry;
   readonly #checkpoints: Checkpoints;
   readonly #failpoints: Failpoints | undefined;
-  readonly #reads: Reads;
-  readonly #leases = new Map<bigint, Lease>();
-  readonly #leaseByKey = new Map<string, Lease>();
+  readonly #sharing: Sharing;
+  readonly #leaseByKey = new ShardedMap<string, Lease>();
+  /** What the renewals of expired leases wait for: whether the lease is revoked in this term. */
+  readonly #revocations = new Map<Lease, PromiseWithResolvers<boolean>>();
+  #leases: ShardedMap<bigint, Lease>;
   #backend: Backend;
-  #isPrimary = false;
-  #digest = 0;
+  /** Set on the primary. */
+  #term: Term | undefined;
+  #digest: number;
+
+  /**
+   * Reads the leases of a database in slices, for the constructor or `restore`.
+   *
+   * @internal
+   */
+  static read(backend: Backend, minTtlSeconds: number, sharing: Sharing): Promise<StoredLeases> {
+    return sharing.turns.pace().run(readLeases(backend, minTtlSeconds));
+  }
 
   /** Reads the leases from the backend. The store attaches their keys later. */
-  constructor(options: LessorOptions) {
+  constructor(options: LessorOptions);
+  /** @internal */
+  constructor(options: LessorOptions, stored: StoredLeases);
+  constructor(options: LessorOptions, stored = allAtOnce(readLeases(options.backend, options.minTtlSeconds))) {
     const { clock, minTtlSeconds, checkpointIntervalSeconds = checkpointIntervalSecondsDefault } = options;
     this.#clock = clock;
     this.#failpoints = options.failpoints;
     this.minTtlSeconds = minTtlSeconds;
     this.#expiry = new Expiry(clock, minTtlSeconds * 1000, options.onExpired);
     this.#checkpoints = new Checkpoints(checkpointIntervalSeconds, options);
-    this.#reads = (options.sharing ?? new Sharing({ clock })).reads;
+    this.#sharing = options.sharing ?? new Sharing({ clock });
     this.#backend = options.backend;
-    this.#read();
+    this.#leases = stored.byId;
+    this.#digest = stored.digest;
   }
 
   get isPrimary(): boolean {
-    return this.#isPrimary;
+    return this.#term !== undefined;
   }
 
   get count(): number {
@@ -79,7 +98,7 @@ export class Lessor implements LeaseKeeper {
     saveLease(this.#backend, lease);
     this.counters.granted++;
     this.counters.ttls.observe(lease.ttl);
-    if (this.#isPrimary) this.#begin(lease, lease.ttl);
+    if (this.isPrimary) this.#extend(lease);
     return lease.ttl;
   }
 
@@ -90,16 +109,19 @@ export class Lessor implements LeaseKeeper {
    */
   revoke(id: bigint, deleteKeys: (keys: readonly string[]) => void): void {
     const lease = this.#require(id);
-    const keys = [...lease.keys].sort();
+    const keys = allAtOnce(this.sortKeys(id));
     if (keys.length > 0) deleteKeys(keys);
-    for (const key of lease.keys) this.#leaseByKey.delete(key);
+    for (const key of keys) this.detach(id, key);
     this.#leases.delete(id);
     this.#digest ^= lease.checksum;
     this.#expiry.forget(lease);
     this.#checkpoints.forget(lease);
     deleteLease(this.#backend, id);
     this.counters.revoked++;
-    lease.end(true);
+    // A new primary that has yet to come to this lease passes it over.
+    lease.term = this.#term;
+    this.#revocations.get(lease)?.resolve(true);
+    this.#revocations.delete(lease);
   }
 
   /** Applies checkpoints. Unknown ids are ignored. */
@@ -107,9 +129,10 @@ export class Lessor implements LeaseKeeper {
     for (const { id, remainingTtl } of checkpoints) {
       const lease = this.#leases.get(id);
       if (lease === undefined) continue;
+      if (this.#term && lease.term !== this.#term) this.#watch(lease, lease.deadlineIn(this.#term));
       lease.checkpointedTtl = remainingTtl;
       saveLease(this.#backend, lease);
-      if (this.#isPrimary) this.#checkpoints.plan(lease);
+      if (this.isPrimary) this.#checkpoints.plan(lease);
     }
   }
 
@@ -120,20 +143,35 @@ export class Lessor implements LeaseKeeper {
    */
   async renew(id: bigint): Promise<number> {
     if (this.#failpoints) await this.#failpoints.hit('beforeCheckpointInLeaseRenew');
-    if (!this.#isPrimary) throw new LeaseError('not-primary');
+    if (!this.isPrimary) throw new LeaseError('not-primary');
     const lease = this.#require(id);
-    if (lease.isExpired) {
-      const isRevoked = await new Promise<boolean>((resolve) => lease.onEnd(resolve));
-      throw new LeaseError(isRevoked ? 'lease-not-found' : 'not-primary');
+    if (this.#isExpired(lease)) {
+      const revocation = this.#revocations.get(lease) ?? Promise.withResolvers();
+      this.#revocations.set(lease, revocation);
+      throw new LeaseError((await revocation.promise) ? 'lease-not-found' : 'not-primary');
     }
     // Renew it here first, so that it does not expire while the log is processed.
-    this.#begin(lease, lease.ttl);
+    this.#extend(lease);
     const takenBack = this.#checkpoints.cancelSent(lease);
     if (takenBack) {
       await takenBack;
-      if (!this.#isPrimary) throw new LeaseError('not-primary');
+      if (!this.isPrimary) throw new LeaseError('not-primary');
       this.#require(id);
     }
+    this.counters.renewed++;
+    return lease.ttl;
+  }
+
+  /**
+   * Renews a lease and returns its TTL, unless `renew` would wait or fail.
+   *
+   * @internal
+   */
+  renewAtOnce(id: bigint): number | undefined {
+    const lease = this.#leases.get(id);
+    if (lease === undefined || !this.isPrimary || this.#failpoints) return undefined;
+    if (this.#isExpired(lease) || this.#checkpoints.mustCancel(lease)) return undefined;
+    this.#extend(lease);
     this.counters.renewed++;
     return lease.ttl;
   }
@@ -141,26 +179,43 @@ export class Lessor implements LeaseKeeper {
   lookup(id: bigint): LeaseInfo | undefined {
     const lease = this.#leases.get(id);
     if (lease === undefined) return undefined;
-    const leftMs = lease.deadlineMs - this.#clock.monotonicMs();
+    const leftMs = lease.deadlineIn(this.#term) - this.#clock.monotonicMs();
+    let keys: ReadonlySet<string> | undefined;
     return {
       id,
       grantedTtl: lease.ttl,
-      remainingTtl: this.#isPrimary ? Math.trunc(leftMs / 1000) : lease.remainingTtl,
-      keys: lease.keys,
+      remainingTtl: this.isPrimary ? Math.trunc(leftMs / 1000) : lease.remainingTtl,
+      get keys() {
+        keys ??= new Set(lease.keys?.snapshot().flat());
+        return keys;
+      },
     };
   }
 
   /**
-   * The keys of a lease that a check has not passed yet, in no particular order. See `KeyChecks`. An unknown lease has
-   * none.
+   * How many keys a lease has; undefined if it does not exist.
+   *
+   * @internal
    */
-  uncheckedKeys(id: bigint, check: string): Iterable<string> {
-    return this.#leases.get(id)?.keyChecks.remaining(check) ?? [];
+  keyCount(id: bigint): number | undefined {
+    const lease = this.#leases.get(id);
+    return lease && (lease.keys?.size ?? 0);
   }
 
-  /** Sorts the keys attached to a lease, in slices. An unknown lease has none. */
-  *sortKeys(id: bigint): Generator<void, string[]> {
-    return yield* sortSlices([...(this.#leases.get(id)?.keys ?? [])], compareText);
+  /**
+   * The keys of a lease that a check has not passed yet, in no particular order. See `KeyChecks`. An unknown lease has
+   * none. `passesRange` may pass all keys from one to another, both included, which are then left out.
+   */
+  uncheckedKeys(id: bigint, check: string, passesRange?: RangeCheck): Iterable<string> {
+    const lease = this.#leases.get(id);
+    if (lease?.keys === undefined) return [];
+    lease.keyChecks ??= new KeyChecks(lease.keys);
+    return lease.keyChecks.remaining(check, passesRange);
+  }
+
+  /** Lists the keys attached to a lease in order, in slices. An unknown lease has none. */
+  sortKeys(id: bigint): Generator<void, string[]> {
+    return this.#mapKeys(id, (chunk) => chunk);
   }
 
   /**
@@ -168,7 +223,7 @@ export class Lessor implements LeaseKeeper {
    * returns true before it is complete. The time is charged to `account`.
    */
   keysOf(id: bigint, isAbandoned = () => false, account?: Account): Promise<Uint8Array[]> {
-    return this.#list(this.#leases.get(id)?.keys.size ?? 0, this.#listKeys(id), isAbandoned, account);
+    return this.#list(this.keyCount(id) ?? 0, this.#mapKeys(id, bytesOf), isAbandoned, account);
   }
 
   /**
@@ -176,7 +231,8 @@ export class Lessor implements LeaseKeeper {
    * since, as at the start of a new term.
    */
   isExpired(id: bigint): boolean {
-    return this.#isPrimary && this.#leases.get(id)?.isExpired === true;
+    const lease = this.#leases.get(id);
+    return lease !== undefined && this.#isExpired(lease);
   }
 
   /** Ids of all leases in the order of their expiry. Takes as long as `keysOf`. */
@@ -186,33 +242,22 @@ export class Lessor implements LeaseKeeper {
 
   /** Becomes primary: every lease gets its remaining time plus `extendMs`. */
   promote(extendMs: number): void {
-    this.#isPrimary = true;
-    const nowMs = this.#clock.monotonicMs();
+    this.#expiry.stop();
+    this.#checkpoints.stop();
     // A primary that does not use checkpoints may have renewed a lease without cancelling its checkpoint.
-    const isExact = this.#checkpoints.areUsed();
-    for (const lease of this.#leases.values()) {
-      lease.deadlineMs = nowMs + (isExact ? lease.remainingTtl : lease.ttl) * 1000 + extendMs;
-    }
-    if (this.#leases.size >= unspreadLeases.max) {
-      const leases = [...this.#leases.values()].sort(compareDeadlines);
-      const deadlinesMs = spreadDeadlines(leases.map(({ deadlineMs }) => deadlineMs));
-      for (const [index, lease] of leases.entries()) lease.deadlineMs = deadlinesMs[index] as number;
-    }
-    for (const lease of this.#leases.values()) {
-      this.#expiry.watch(lease);
-      this.#checkpoints.plan(lease);
-    }
+    const term = { startMs: this.#clock.monotonicMs() + extendMs, usesCheckpoints: this.#checkpoints.areUsed() };
+    this.#term = term;
+    const slices = this.#takeOver(term);
+    void this.#sharing.turns.pace().run(until(() => this.#term !== term, slices));
   }
 
   /** Stops being primary: leases no longer expire here, and waiting renewals are rejected. */
   demote(): void {
-    this.#isPrimary = false;
+    this.#term = undefined;
     this.#expiry.stop();
     this.#checkpoints.stop();
-    for (const lease of this.#leases.values()) {
-      lease.deadlineMs = Number.POSITIVE_INFINITY;
-      lease.end(false);
-    }
+    for (const { resolve } of this.#revocations.values()) resolve(false);
+    this.#revocations.clear();
   }
 
   has(leaseId: bigint): boolean {
@@ -230,28 +275,29 @@ export class Lessor implements LeaseKeeper {
   /** @throws LeaseError `lease-not-found` */
   attach(leaseId: bigint, key: string): void {
     const lease = this.#require(leaseId);
-    if (!lease.keys.has(key)) {
-      lease.keys.add(key);
-      lease.keyChecks.attached(key);
-    }
+    lease.keys ??= new SortedKeys();
+    if (lease.keys.add(key)) lease.keyChecks?.attached(key);
     this.#leaseByKey.set(key, lease);
   }
 
   detach(leaseId: bigint, key: string): void {
-    this.#leases.get(leaseId)?.keys.delete(key);
+    this.#leases.get(leaseId)?.keys?.delete(key);
     if (this.#leaseByKey.get(key)?.id === leaseId) this.#leaseByKey.delete(key);
   }
 
   /**
    * Switches to another database. Call this before the store switches, because the store then attaches the keys again.
    */
-  restore(backend: Backend): void {
-    const wasPrimary = this.#isPrimary;
+  restore(backend: Backend): void;
+  /** @internal */
+  restore(backend: Backend, stored: StoredLeases): void;
+  restore(backend: Backend, stored = allAtOnce(readLeases(backend, this.minTtlSeconds))): void {
+    const wasPrimary = this.isPrimary;
     this.demote();
-    this.#leases.clear();
+    this.#leases = stored.byId;
+    this.#digest = stored.digest;
     this.#leaseByKey.clear();
     this.#backend = backend;
-    this.#read();
     if (wasPrimary) this.promote(0);
   }
 
@@ -260,19 +306,34 @@ export class Lessor implements LeaseKeeper {
     this.demote();
   }
 
-  /** Lets a lease expire in `seconds` seconds. */
-  #begin(lease: Lease, seconds: number): void {
-    lease.deadlineMs = this.#clock.monotonicMs() + seconds * 1000;
+  /**
+   * Begins to watch the leases, the earliest first. Meanwhile they can be renewed and looked up as ever, and only expire
+   * late.
+   */
+  *#takeOver(term: Term): Generator<void, void> {
+    const byDeadline = (a: Lease, b: Lease) => a.deadlineIn(term) - b.deadlineIn(term);
+    const leases = yield* sortSlices(this.#leases.values(), byDeadline);
+    const spread = leases.length >= unspreadLeases.max ? deadlineSpreader() : (deadlineMs: number) => deadlineMs;
+    for (const [index, lease] of leases.entries()) {
+      if (index > 0 && index % leaseSliceItems.max === 0) yield;
+      if (lease.term !== term) this.#watch(lease, spread(lease.deadlineIn(term)));
+    }
+  }
+
+  /** Gives a lease its full time. */
+  #extend(lease: Lease): void {
+    this.#watch(lease, this.#clock.monotonicMs() + lease.ttl * 1000);
+  }
+
+  #watch(lease: Lease, deadlineMs: number): void {
+    lease.term = this.#term;
+    lease.deadlineMs = deadlineMs;
     this.#expiry.watch(lease);
     this.#checkpoints.plan(lease);
   }
 
-  #read(): void {
-    this.#digest = 0;
-    for (const lease of readLeases(this.#backend, this.minTtlSeconds)) {
-      this.#leases.set(lease.id, lease);
-      this.#digest ^= lease.checksum;
-    }
+  #isExpired(lease: Lease): boolean {
+    return lease.isExpired && this.isPrimary && lease.term === this.#term;
   }
 
   async #list<Item>(
@@ -281,30 +342,33 @@ export class Lessor implements LeaseKeeper {
     isAbandoned: () => boolean,
     account: Account | undefined,
   ): Promise<Item[]> {
-    return this.#reads.run(function* list(held): Slices<Item[]> {
+    return this.#sharing.reads.run(function* list(held): Slices<Item[]> {
       for (let wait = held.room(); wait; wait = held.room()) yield wait;
       held.add(length * itemBytes);
-      while (!isAbandoned()) {
-        const { done, value } = slices.next();
-        if (done) return value;
-        yield;
-      }
-      return [];
+      return (yield* until(isAbandoned, slices)) ?? [];
     }, account);
   }
 
-  *#listKeys(id: bigint): Generator<void, Uint8Array[]> {
-    const keys: Uint8Array[] = [];
-    for (const key of yield* this.sortKeys(id)) {
-      keys.push(Buffer.from(key, 'latin1'));
-      if (keys.length % leaseSliceItems.max === 0) yield;
+  *#mapKeys<Key>(id: bigint, map: (chunk: KeyChunk) => readonly Key[]): Generator<void, Key[]> {
+    const keys: Key[] = [];
+    let pausedAt = 0;
+    for (const chunk of this.#leases.get(id)?.keys?.snapshot() ?? []) {
+      if (keys.push(...map(chunk)) - pausedAt < leaseSliceItems.max) continue;
+      pausedAt = keys.length;
+      yield;
     }
     return keys;
   }
 
+  /** Leases with the same deadline are sorted by id. On members other than the primary, that is all of them. */
   *#listLeases(): Generator<void, bigint[]> {
-    const leases = yield* sortSlices([...this.#leases.values()], compareDeadlines);
-    return leases.map(({ id }) => id);
+    const term = this.#term;
+    const compare = (a: Lease, b: Lease) => (term && a.deadlineIn(term) - b.deadlineIn(term)) || (a.id < b.id ? -1 : 1);
+    const ids: bigint[] = [];
+    for (const { id } of yield* sortSlices(this.#leases.values(), compare)) {
+      if (ids.push(id) % leaseSliceItems.max === 0) yield;
+    }
+    return ids;
   }
 
   #require(id: bigint): Lease {
@@ -314,13 +378,22 @@ export class Lessor implements LeaseKeeper {
   }
 }
 
-function compareText(a: string, b: string): number {
-  if (a === b) return 0;
-  return a < b ? -1 : 1;
+/** Runs slices, and gives up as soon as `isOver` returns true. */
+function* until<Result>(isOver: () => boolean, slices: Generator<void, Result>): Generator<void, Result | undefined> {
+  while (!isOver()) {
+    const { done, value } = slices.next();
+    if (done) return value;
+    yield;
+  }
+  return undefined;
 }
 
-/** Leases with the same deadline are sorted by id. On members other than the primary, that is all of them. */
-function compareDeadlines(a: Lease, b: Lease): number {
-  if (a.deadlineMs !== b.deadlineMs) return a.deadlineMs - b.deadlineMs;
-  return a.id < b.id ? -1 : 1;
+/** Converts the keys together, which is several times faster than one by one. */
+function bytesOf(chunk: KeyChunk): Uint8Array[] {
+  const bytes = Buffer.from(chunk.join(''), 'latin1');
+  let end = 0;
+  return chunk.map(({ length }) => {
+    end += length;
+    return bytes.subarray(end - length, end);
+  });
 }

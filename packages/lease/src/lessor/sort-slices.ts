@@ -23,6 +23,10 @@ export function* sortSlices<Item>(items: readonly Item[], compare: Comparison<It
 }
 
 function* merge<Item>(a: readonly Item[], b: readonly Item[], compare: Comparison<Item>): Generator<void, Item[]> {
+  if (b.length === 0 || compare(a.at(-1) as Item, b[0] as Item) <= 0) {
+    yield;
+    return a.concat(b);
+  }
   const merged: Item[] = [];
   let nextA = 0;
   let nextB = 0;

@@ -14,6 +14,7 @@ import { LeaderTransfer } from './leadership/leader-transfer.ts';
 import { Leadership } from './leadership/leadership.ts';
 import { Succession } from './leadership/succession.ts';
 import { Successors } from './leadership/successors.ts';
+import { confirmsLeader } from './lease/confirms-leader.ts';
 import { LeaseProposals } from './lease/lease-proposals.ts';
 import { LeaseRequests } from './lease/lease-requests.ts';
 import type { Lifecycle } from './lifecycle.ts';
@@ -274,7 +275,12 @@ function leaseParts(options: MemberOptions, { state }: BootedMember, parts: Core
     remote: options.remote,
     lessor,
     leadership,
-    barrier: () => leaseReads.barrier(),
+    barrier: (asker) =>
+      asker && confirmsLeader(asker, node, membership.list())
+        ? leaseReads.upTo(node.committedIndex)
+        : leaseReads.barrier(),
+    asker: () => ({ memberId: node.id, term: node.term }),
+    authRevision: () => (auth.isEnabled ? auth.revision : 0),
     revision: () => store.revision,
     leaderUrls: () => membership.get(leadership.leaderId)?.peerUrls ?? [],
     leaderKind: () => {

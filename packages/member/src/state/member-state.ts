@@ -1,6 +1,6 @@
 import { AuthStore, type SignedTokens, SimpleTokens } from '@quorate/auth';
 import { type CopyOptions, Database, type DatabaseCopy, type DefragmentResult, type OpeningScan } from '@quorate/bbolt';
-import { type Checkpoint, Lessor } from '@quorate/lease';
+import { type Checkpoint, Lessor, type LessorOptions } from '@quorate/lease';
 import { Backend, RestoredKeys, Store, WatchHub } from '@quorate/mvcc-store';
 import type { Disk } from '@quorate/ports';
 import type { ConfState } from '@quorate/protocol';
@@ -142,7 +142,8 @@ export class MemberState {
     const backend = openBackend(database, consistentIndex, options, delegate);
     consistentIndex.restore(backend);
     const { clock, sharing = new Sharing({ clock }) } = options;
-    const lessor = new Lessor({
+    const leases = await Lessor.read(backend, minTtlSeconds(options), sharing);
+    const lessorOptions: LessorOptions = {
       backend,
       clock,
       sharing,
@@ -152,7 +153,8 @@ export class MemberState {
       onCheckpoint: (checkpoints) => delegate.checkpoint(checkpoints),
       usesCheckpoints: () => delegate.usesCheckpoints?.() ?? true,
       ...(options.failpoints ? { failpoints: options.failpoints } : {}),
-    });
+    };
+    const lessor = new Lessor(lessorOptions, leases);
     const { compactionBatchMax, compactionPauseMs, deletionBatchMax, failpoints } = options;
     const storeOptions = {
       backend,
@@ -308,17 +310,17 @@ export class MemberState {
     const keys = checked?.keys ?? new RestoredKeys();
     const database = await openDatabase(path, this.#options, checked?.scan ?? keys, this.damage);
     const restored = new ConsistentIndex();
-    const backend = await closedOnError(database, async () => {
+    const [backend, leases] = await closedOnError(database, async () => {
       await this.#options.failpoints?.hit('applyAfterOpenSnapshot');
       const opened = openBackend(database, this.consistentIndex, this.#options, this.#delegate);
       restored.restore(opened);
-      return opened;
+      return [opened, await Lessor.read(opened, this.lessor.minTtlSeconds, this.store.sharing)] as const;
     });
     this.#replacedIndex = this.consistentIndex.index;
     Object.assign(this.consistentIndex, { index: restored.index, term: restored.term, confState: restored.confState });
     this.#backend = backend;
     this.#attach(backend);
-    this.lessor.restore(backend);
+    this.lessor.restore(backend, leases);
     this.auth.restore(backend);
     await this.store.restore(backend, keys);
     this.clusterStore.restore(backend, this.membership);

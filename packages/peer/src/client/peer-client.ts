@@ -1,11 +1,11 @@
 import {
   hexId,
   LeaseInternalRequest,
-  LeaseInternalResponse,
   LeaseKeepAliveRequest,
   LeaseKeepAliveResponse,
   parseHexId,
 } from '@quorate/protocol';
+import { askerHeaders, decodeLeaseAnswer, type LeaseAnswer, type LeaseAsker } from '../framing/lease-question.ts';
 import { decodeOutcomes, encodeIntegers, type RenewalOutcome } from '../framing/renewal-batch.ts';
 import { ask, type PeerAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp, PeerRequest } from '../http/peer-request.ts';
@@ -120,17 +120,18 @@ export class PeerClient {
     urls: readonly string[],
     request: LeaseInternalRequest,
     timeoutMs: number,
-  ): Promise<LeaseInternalResponse | undefined> {
+    asker?: LeaseAsker,
+  ): Promise<LeaseAnswer | undefined> {
     try {
       const body = LeaseInternalRequest.encode(request);
-      const headers = { 'Content-Type': 'application/protobuf' };
+      const headers = { 'Content-Type': 'application/protobuf', ...askerHeaders(asker) };
       const asked = await this.#ask(
         urls,
         { path: '/leases/internal', method: 'POST', headers, body },
         timeoutMs,
         leaseAnswerBytesMax,
       );
-      return LeaseInternalResponse.decode(asked.body);
+      return await decodeLeaseAnswer(asked, this.#http.clock);
     } catch (error) {
       if (error instanceof PeerError && error.status === 404) return undefined;
       throw error;

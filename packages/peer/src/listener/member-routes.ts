@@ -1,12 +1,13 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Clock } from '@quorate/ports';
 import {
   type HashKVResponse,
   hexId,
   LeaseInternalRequest,
-  LeaseInternalResponse,
   LeaseKeepAliveRequest,
   LeaseKeepAliveResponse,
 } from '@quorate/protocol';
+import { askerIn, encodeLeaseAnswer } from '../framing/lease-question.ts';
 import { decodeIntegers, encodeOutcomes } from '../framing/renewal-batch.ts';
 import { readBody } from '../http/peer-answer.ts';
 import { type HashProvenance, PeerRequestError, type PeerRequests } from './peer-requests.ts';
@@ -121,10 +122,12 @@ export class MemberRoutes {
     response.writeHead(200).end(encodeOutcomes(outcomes));
   }
 
-  async leaseTimeToLive(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async leaseTimeToLive(request: IncomingMessage, response: ServerResponse, clock: Clock): Promise<void> {
     const body = await leaseBody(request);
-    const answer = await this.#requests.leaseTimeToLive(decoded(() => LeaseInternalRequest.decode(body)));
-    sendLease(response, answer && LeaseInternalResponse.encode(answer));
+    const question = decoded(() => LeaseInternalRequest.decode(body));
+    const answer = await this.#requests.leaseTimeToLive(question, askerIn(request.headers));
+    const encoded = answer && (await encodeLeaseAnswer(answer, clock));
+    sendLease(response, encoded?.body, encoded?.headers);
   }
 
   async downgradeEnabled(response: ServerResponse): Promise<void> {
@@ -159,12 +162,12 @@ async function leaseBody(request: IncomingMessage): Promise<Uint8Array> {
  * Sends an answer about a lease; `body` is undefined if there is none. That is not logged, because clients may ask for
  * unknown leases as often as they like.
  */
-function sendLease(response: ServerResponse, body: Uint8Array | undefined): void {
+function sendLease(response: ServerResponse, body: Uint8Array | undefined, headers = {}): void {
   if (body === undefined) {
     response.setHeader('Content-Type', 'text/plain; charset=utf-8');
     response.writeHead(404).end('lease not found\n');
     return;
   }
   response.setHeader('Content-Type', 'application/protobuf');
-  response.writeHead(200).end(body);
+  response.writeHead(200, { ...headers, 'Content-Length': body.length }).end(body);
 }

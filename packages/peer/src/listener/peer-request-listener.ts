@@ -83,7 +83,7 @@ function findRoute(
     case '/leases/batch':
       return { method: 'POST', route: (req, res) => member.renewLeases(req, res) };
     case '/leases/internal':
-      return { method: 'POST', route: (req, res) => member.leaseTimeToLive(req, res) };
+      return { method: 'POST', route: (req, res) => member.leaseTimeToLive(req, res, options.transport.clock) };
     case '/downgrade/enabled':
       return { method: 'GET', route: (_req, res) => member.downgradeEnabled(res) };
     case '/version':

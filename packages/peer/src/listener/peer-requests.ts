@@ -3,11 +3,11 @@ import type {
   HashKVRequest,
   HashKVResponse,
   LeaseInternalRequest,
-  LeaseInternalResponse,
   LeaseKeepAliveRequest,
   LeaseKeepAliveResponse,
   SnapshotBody,
 } from '@quorate/protocol';
+import type { LeaseAnswer, LeaseAsker } from '../framing/lease-question.ts';
 import type { RenewalOutcome } from '../framing/renewal-batch.ts';
 
 /** What Quorate members add to a hash. */
@@ -56,7 +56,7 @@ export interface PeerRequests {
   /** Renews many leases, and resolves with the outcomes in the same order. Not in etcd. */
   renewLeases?(ids: readonly bigint[]): Promise<readonly RenewalOutcome[]>;
   /** Resolves with undefined if there is no such lease. */
-  leaseTimeToLive(request: LeaseInternalRequest): Promise<LeaseInternalResponse | undefined>;
+  leaseTimeToLive(request: LeaseInternalRequest, asker?: LeaseAsker): Promise<LeaseAnswer | undefined>;
   /** Whether a downgrade of the cluster is in progress. */
   downgradeEnabled(): Promise<boolean>;
   /** The database and its SHA-256, for a member that repairs its own. It must include the entry `indexMin`. */

@@ -123,6 +123,11 @@ export class RaftRules {
     if ((type === MsgVoteResp || type === MsgPreVoteResp) && !reject) this.#grants.add(`${type} ${from} ${to} ${term}`);
   }
 
+  /** A member forwards a question about a lease. Like a response to a heartbeat, that shows which term it is in. */
+  asks(id: bigint): void {
+    this.#offices.get(this.#memberOf(id)?.term ?? 0)?.confirmedMs.set(id, this.#cluster.clock.monotonicMs());
+  }
+
   /** Call it when a member has applied an entry. */
   applied(member: Member, { index, term }: Entry): void {
     this.#noteConfig(member.term, member);

@@ -28,6 +28,7 @@ export interface PeerCluster {
   readonly network: SimulatedNetwork;
   readonly trace: Trace;
   readonly repairs: Repairs;
+  readonly rules: { asks(id: bigint): void };
   byUrls(urls: readonly string[]): SimulatedMember | undefined;
 }
 
@@ -50,8 +51,10 @@ export class SimulatedPeers implements Peers {
     renewLease: (urls, id, timeoutMs = remoteMsMax) =>
       this.#ask(urls(), timeoutMs, ({ leases }) => leases.renewHere(id)),
     renewLeases: (urls, ids, timeoutMs) => this.#ask(urls, timeoutMs, ({ leases }) => leases.renewAllHere(ids)),
-    leaseTimeToLive: (urls, id, keys, timeoutMs = remoteMsMax) =>
-      this.#ask(urls(), timeoutMs, async ({ leases }) => (await leases.timeToLiveHere(id, keys)).lease),
+    leaseTimeToLive: (urls, id, keys, timeoutMs = remoteMsMax, asker = undefined) => {
+      this.#cluster.rules.asks(this.#machine.id);
+      return this.#ask(urls(), timeoutMs, async ({ leases }) => (await leases.timeToLiveHere(id, keys, asker)).lease);
+    },
     promote: (urls, id) => this.#ask(urls, remoteMsMax, (member) => member.membershipRequests.promoteHere(id)),
   };
 

@@ -77,8 +77,8 @@ export const blindMutants: readonly Mutant[] = [
     'leases that were revoked before a snapshot stay',
     {
       file: 'packages/lease/src/lessor/lessor.ts',
-      find: '    this.#leases.clear();\n    this.#leaseByKey.clear();',
-      replace: '    this.#leaseByKey.clear();',
+      find: '    this.demote();\n    this.#leases = stored.byId;',
+      replace: '    this.demote();\n    for (const lease of stored.byId.values()) this.#leases.set(lease.id, lease);',
     },
     wrongState,
   ),
@@ -177,7 +177,7 @@ export const blindMutants: readonly Mutant[] = [
     'a leader tells of a lease before it has applied what is committed',
     {
       file: 'packages/member/src/replica/lease/lease-requests.ts',
-      find: '    const { lessor, barrier, failpoints } = this.#options;\n    await barrier();',
+      find: '    const { lessor, barrier, failpoints } = this.#options;\n    await barrier(asker);',
       replace: '    const { lessor, confirmLeadership, failpoints } = this.#options;\n    await confirmLeadership();',
     },
     'no wrong answer',

@@ -179,8 +179,8 @@ export const etcdMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/member/src/replica/lease/lease-requests.ts',
-        find: 'if (askedMs - this.#confirmedMs < electionMs / 2) return;',
-        replace: 'if (askedMs > electionMs / 1e9) return;',
+        find: 'return clock.monotonicMs() - this.#confirmedMs < electionMs / 2;',
+        replace: 'return clock.monotonicMs() > electionMs / 1e9;',
       },
     ],
     scenario: {
@@ -194,7 +194,9 @@ export const etcdMutants: readonly Mutant[] = [
     name: 'state-not-taken-over',
     bug: 'a member keeps using its old state after it installs a snapshot',
     known: 'etcd #14571, for leases',
-    edits: [{ file: 'packages/member/src/state/member-state.ts', find: 'this.lessor.restore(backend);', replace: '' }],
+    edits: [
+      { file: 'packages/member/src/state/member-state.ts', find: 'this.lessor.restore(backend, leases);', replace: '' },
+    ],
     scenario: {
       kinds: ['isolate', 'pause'],
       settings: { snapshotEntries: 20, catchUpEntries: 5, leaseHolders: 4 },
@@ -324,8 +326,8 @@ export const etcdMutants: readonly Mutant[] = [
       },
       {
         file: 'packages/lease/src/lessor/lessor.ts',
-        find: 'const lease = this.#require(leaseId);\n    if (!lease.keys.has(key)) {',
-        replace: 'const lease = this.#leases.get(leaseId);\n    if (lease && !lease.keys.has(key)) {',
+        find: 'const lease = this.#require(leaseId);',
+        replace: 'const lease = this.#leases.get(leaseId) ?? new Lease(leaseId, 1, 0);',
       },
     ],
     scenario: {

@@ -63,9 +63,9 @@ export const otherMutants: readonly Mutant[] = [
     known: 'not seen yet',
     edits: [
       {
-        file: 'packages/lease/src/lessor/lessor.ts',
-        find: 'lease.deadlineMs = nowMs + (isExact ? lease.remainingTtl : lease.ttl) * 1000 + extendMs;',
-        replace: 'lease.deadlineMs = nowMs;',
+        file: 'packages/lease/src/lessor/lease.ts',
+        find: 'return term.startMs + (term.usesCheckpoints ? this.remainingTtl : this.ttl) * 1000;',
+        replace: 'return 0;',
       },
     ],
     scenario: {
@@ -81,8 +81,13 @@ export const otherMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/lease/src/lessor/lessor.ts',
-        find: '    this.#begin(lease, lease.ttl);\n    const takenBack',
+        find: '    this.#extend(lease);\n    const takenBack',
         replace: '    const takenBack',
+      },
+      {
+        file: 'packages/lease/src/lessor/lessor.ts',
+        find: '    this.#extend(lease);\n    this.counters',
+        replace: '    this.counters',
       },
     ],
     scenario: { promises: ['no lease expires early', 'no live lease is denied'] },
@@ -167,9 +172,9 @@ export const otherMutants: readonly Mutant[] = [
     known: 'our own review',
     edits: [
       {
-        file: 'packages/lease/src/lessor/lessor.ts',
-        find: 'const takenBack = this.#checkpoints.cancelSent(lease);',
-        replace: 'const takenBack = undefined;',
+        file: 'packages/lease/src/lessor/checkpoints.ts',
+        find: '(lease.checkpointedTtl !== 0 || lease.isCheckpointSent)',
+        replace: '!lease',
       },
     ],
     scenario: {

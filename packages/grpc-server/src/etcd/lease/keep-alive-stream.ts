@@ -24,12 +24,21 @@ export function keepAliveStreams(renew: Renew): (call: StreamCall) => StreamRece
   return (call) => new KeepAliveStream(all, call);
 }
 
+/** A request that has not been answered. */
+interface Renewal {
+  response: EncodedMessage | undefined;
+  failure: { readonly error: unknown } | undefined;
+  next: Renewal | undefined;
+}
+
 class KeepAliveStream implements StreamReceiver<LeaseKeepAliveRequest> {
   readonly #all: Renewals;
   readonly #call: StreamCall;
   #underWay = 0;
-  /** Resolves when every request so far has been answered. Never rejects. */
-  #answered: Promise<void> = Promise.resolve();
+  #oldest: Renewal | undefined;
+  #newest: Renewal | undefined;
+  /** Called once every request so far has been answered. */
+  #onAnswered: (() => void) | undefined;
   /** Whether the client has fallen behind in reading the responses. */
   #isBehind = false;
 
@@ -39,31 +48,53 @@ class KeepAliveStream implements StreamReceiver<LeaseKeepAliveRequest> {
   }
 
   message({ id }: LeaseKeepAliveRequest): void | Promise<void> {
-    const response = this.#all.renew(id, this.#call);
-    // `#answer` reports the error when it is this request's turn.
-    response.catch(() => {});
-    this.#answered = this.#answer(this.#answered, response);
+    const renewal: Renewal = { response: undefined, failure: undefined, next: undefined };
+    this.#all.renew(id, this.#call).then(
+      (response) => {
+        renewal.response = response;
+        this.#answer();
+      },
+      (error) => {
+        renewal.failure = { error };
+        this.#answer();
+      },
+    );
+    if (this.#newest) this.#newest.next = renewal;
+    else this.#oldest = renewal;
+    this.#newest = renewal;
+    this.#underWay++;
+    this.#all.underWay++;
     // Meanwhile, further requests wait in the stream's flow-control window.
-    if (this.#isBehind) return this.#answered.then(() => this.#call.drained());
+    if (this.#isBehind) return this.#answered().then(() => this.#call.drained());
     const max = this.#all.underWay < renewalsMax.ofAll ? renewalsMax.ofStream : renewalsMax.guaranteed;
-    return this.#underWay < max ? undefined : this.#answered;
+    return this.#underWay < max ? undefined : this.#answered();
   }
 
   halfClose(): void {
-    void this.#answered.then(() => this.#call.end());
+    void this.#answered().then(() => this.#call.end());
   }
 
-  async #answer(before: Promise<void>, response: Promise<EncodedMessage>): Promise<void> {
-    this.#underWay++;
-    this.#all.underWay++;
-    await before;
-    try {
-      this.#isBehind = !this.#call.write(await response);
-    } catch (error) {
-      this.#call.fail(error);
-    } finally {
+  #answered(): Promise<void> {
+    return new Promise((resolve) => {
+      const earlier = this.#onAnswered;
+      this.#onAnswered = () => resolve(earlier?.());
+      this.#answer();
+    });
+  }
+
+  /** Sends the responses whose turn has come. */
+  #answer(): void {
+    for (let renewal = this.#oldest; renewal; renewal = this.#oldest) {
+      const { response, failure, next } = renewal;
+      if (failure) this.#call.fail(failure.error);
+      else if (response) this.#isBehind = !this.#call.write(response);
+      else return;
+      this.#oldest = next;
       this.#underWay--;
       this.#all.underWay--;
     }
+    this.#newest = undefined;
+    this.#onAnswered?.();
+    this.#onAnswered = undefined;
   }
 }

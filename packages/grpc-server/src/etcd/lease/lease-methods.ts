@@ -1,5 +1,8 @@
-import { LeaseKeepAliveResponse, services } from '@quorate/protocol';
-import { streaming, unary } from '../../rpc/define-method.ts';
+import { LeaseKeepAliveResponse, LeaseLeasesResponse, LeaseTimeToLiveResponse, services } from '@quorate/protocol';
+import { encodeLongList } from '@quorate/protocol/internal';
+import type { Sharing } from '@quorate/sharing';
+import { accountOf } from '../../rpc/account-of.ts';
+import { streaming, unary, unaryEncoded } from '../../rpc/define-method.ts';
 import type { AnyMethod } from '../../rpc/method.ts';
 import type { EtcdBackend } from '../backend.ts';
 import { etcdError } from '../etcd-errors.ts';
@@ -12,7 +15,7 @@ const lease = services['etcdserverpb.Lease'];
 const ttlSecondsMax = 9_000_000_000;
 
 /** etcdserverpb.Lease. */
-export function leaseMethods(backend: EtcdBackend): AnyMethod[] {
+export function leaseMethods(backend: EtcdBackend, { turns }: Sharing): AnyMethod[] {
   const { member } = backend;
   return [
     unary(lease.LeaseGrant, async (request, raw, call) => {
@@ -22,10 +25,15 @@ export function leaseMethods(backend: EtcdBackend): AnyMethod[] {
     unary(lease.LeaseRevoke, async (request, raw, call) =>
       fillHeader(member, await backend.lease.revoke(request, raw, call)),
     ),
-    unary(lease.LeaseTimeToLive, async (request, _raw, call) =>
-      fillHeader(member, await backend.lease.timeToLive(request, call)),
-    ),
-    unary(lease.LeaseLeases, async (_request, _raw, call) => fillHeader(member, await backend.lease.leases(call))),
+    unaryEncoded(lease.LeaseTimeToLive, async (request, _raw, call) => {
+      const response = fillHeader(member, await backend.lease.timeToLive(request, call));
+      if (!request.keys) return LeaseTimeToLiveResponse.encode(response);
+      return turns.run(accountOf(call), encodeLongList(LeaseTimeToLiveResponse, response, 'keys'));
+    }),
+    unaryEncoded(lease.LeaseLeases, async (_request, _raw, call) => {
+      const response = fillHeader(member, await backend.lease.leases(call));
+      return turns.run(accountOf(call), encodeLongList(LeaseLeasesResponse, response, 'leases'));
+    }),
     streaming(
       lease.LeaseKeepAlive,
       keepAliveStreams(async (id, call) => {

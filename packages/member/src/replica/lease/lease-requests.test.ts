@@ -7,13 +7,19 @@ import { LeaseRequests, type LeaseRequestsOptions } from './lease-requests.ts';
 interface FakeLessor {
   isPrimary: boolean;
   renew: (id: bigint) => Promise<number>;
+  renewAtOnce: (id: bigint) => number | undefined;
   isExpired: (id: bigint) => boolean;
 }
 
 /** A leader with one lease; `confirm` stands in for the confirmation by a quorum. */
 function leader(confirm: (lessor: FakeLessor) => Promise<void> = async () => {}) {
   const clock = new VirtualClock();
-  const lessor: FakeLessor = { isPrimary: true, renew: async () => 10, isExpired: () => true };
+  const lessor: FakeLessor = {
+    isPrimary: true,
+    renew: async () => 10,
+    renewAtOnce: () => undefined,
+    isExpired: () => true,
+  };
   const revoked: bigint[] = [];
   let confirmations = 0;
   const ask = async () => {
@@ -32,6 +38,8 @@ function leader(confirm: (lessor: FakeLessor) => Promise<void> = async () => {})
     },
     requestTimeoutMs: 7000,
     revision: () => 1,
+    asker: () => ({ memberId: 1n, term: 1 }),
+    authRevision: () => 0,
     electionMs: 1000,
     leaderUrls: () => [],
     leaderKind: () => 'batching',
@@ -53,6 +61,38 @@ it('a leader renews leases, and asks a quorum once in half an election timeout',
   expect(await requests.renewHere(1n)).toBe(10);
   expect(confirmations()).toBe(2);
 });
+
+it('a leader renews a lease at once only while its confirmation holds', async () => {
+  const { clock, lessor, requests } = leader();
+  lessor.renewAtOnce = () => 10;
+  expect(requests.renewAtOnce(1n)).toBeUndefined();
+  await requests.renewHere(1n);
+  expect(requests.renewAtOnce(1n)).toBe(10);
+  await clock.advance(500);
+  expect(requests.renewAtOnce(1n)).toBeUndefined();
+});
+
+it.for([
+  [0, 7, 0],
+  [7, 7, 0],
+  [6, 7, 1],
+  [7, undefined, 1],
+])(
+  'with users of revision %s, and %s at the leader, a list of keys takes %i reads',
+  async ([own, authRevision, reads]) => {
+    const barrier = vi.fn(async () => {});
+    const leader = { leaderUrls: () => ['url'], leaderKind: () => 'batching', revision: () => 1, asker: () => {} };
+    const member = {
+      clock: new VirtualClock(),
+      leadership: {},
+      lessor: { keyCount: () => 1 },
+      authRevision: () => own,
+    };
+    const options = { ...leader, ...member, barrier, remote: { leaseTimeToLive: async () => ({ authRevision }) } };
+    await new LeaseRequests(options as unknown as LeaseRequestsOptions).timeToLive(1n, true);
+    expect(barrier).toHaveBeenCalledTimes(reads ?? 0);
+  },
+);
 
 it('a leader that no quorum confirms renews no lease', async () => {
   const { requests } = leader(() => Promise.reject(new Error('timeout')));
@@ -135,7 +175,7 @@ it.for([
   const clock = new VirtualClock();
   const leaseTimeToLive = vi.fn(() => new Promise(() => {}));
   const leader = { leaderUrls: () => ['url'], leaderKind: () => kind, followers: () => 4 };
-  const own = { clock, leadership: {}, lessor: { lookup: () => ({ keys: { size } }) }, revision: () => 1 };
+  const own = { clock, leadership: {}, lessor: { keyCount: () => size }, revision: () => 1, asker: () => {} };
   const options = { ...own, ...leader, remote: { leaseTimeToLive }, requestTimeoutMs: 7000 };
   const requests = new LeaseRequests(options as unknown as LeaseRequestsOptions);
   for (let asked = 0; asked < 100; asked++) void requests.timeToLive(1n, true);

@@ -4,7 +4,7 @@ import { Gate, limits } from '@quorate/sharing';
 import { MemberError, type MemberErrorCode } from '../../state/member-error.ts';
 import type { Leadership } from '../leadership/leadership.ts';
 import type { MemberOptions } from '../member-options.ts';
-import type { RenewalOutcome } from '../peers/peer-transport.ts';
+import type { Asker, LeaseTimeToLive, RenewalOutcome } from '../peers/peer-transport.ts';
 import { type LeaderKind, RenewalForwarder } from './renewal-forwarder.ts';
 
 /** Pause between two attempts to reach a leader that does not answer, as in etcd. */
@@ -45,7 +45,11 @@ export interface LeaseRequestsOptions extends Pick<MemberOptions, 'clock' | 'rem
    */
   readonly confirmLeadership: () => Promise<void>;
   /** Like `confirmLeadership`, but also waits until everything committed by then is applied here. */
-  readonly barrier: () => Promise<void>;
+  readonly barrier: (asker?: Asker) => Promise<void>;
+  /** This member, in its current term. */
+  readonly asker: () => Asker;
+  /** The revision of users and roles; 0 while authentication is off. */
+  readonly authRevision: () => number;
   /**
    * Revokes a lease through the log, but only as the leader of the current term: another leader may have extended the
    * lease.
@@ -62,13 +66,6 @@ export interface LeaseAnswer {
   readonly revision: number;
   /** Undefined if the lease does not exist. */
   readonly lease: LeaseTimeToLive | undefined;
-}
-
-/** The details of a lease that clients may see. */
-export interface LeaseTimeToLive {
-  readonly grantedTtl: number;
-  readonly remainingTtl: number;
-  readonly keys: readonly Uint8Array[];
 }
 
 /**
@@ -112,6 +109,11 @@ export class LeaseRequests {
     );
   }
 
+  /** Renews a lease and returns its TTL, if this member leads and has nothing to wait for. Otherwise, use `renew`. */
+  renewAtOnce(id: bigint): number | undefined {
+    return this.#isConfirmed ? this.#options.lessor.renewAtOnce(id) : undefined;
+  }
+
   /** Renews a lease on this member, which must be the leader. Used for requests forwarded by other members. */
   async renewHere(id: bigint): Promise<number | undefined> {
     await this.#ensureLeadership();
@@ -123,11 +125,12 @@ export class LeaseRequests {
    * only briefly, and is then undecided.
    */
   async renewAllHere(ids: readonly bigint[]): Promise<RenewalOutcome[]> {
-    const { clock, electionMs } = this.#options;
+    const { clock, lessor, electionMs } = this.#options;
     await this.#ensureLeadership();
-    const outcomes = ids.map((): RenewalOutcome => 'undecided');
+    const outcomes = ids.map((id): RenewalOutcome => lessor.renewAtOnce(id) ?? 'undecided');
+    if (!outcomes.includes('undecided')) return outcomes;
     const renewals = ids.map(async (id, at) => {
-      outcomes[at] = (await this.#renewAsLeader(id)) ?? 'not-found';
+      if (outcomes[at] === 'undecided') outcomes[at] = (await this.#renewAsLeader(id)) ?? 'not-found';
     });
     const { promise: late, resolve } = Promise.withResolvers<void>();
     const timer = clock.setTimer(Math.min(electionMs / 2, applyWaitMsMax), resolve);
@@ -161,7 +164,10 @@ export class LeaseRequests {
     await Promise.race([barrier(), late]).finally(() => timer.cancel());
   }
 
-  /** Gets the remaining time of a lease from the leader. The keys are incomplete once `isAbandoned` returns true. */
+  /**
+   * Gets the remaining time of a lease from the leader. The keys are incomplete once `isAbandoned` returns true. With
+   * keys, it resolves only when this member knows the users and roles that the leader knew.
+   */
   async timeToLive(id: bigint, withKeys: boolean, isAbandoned = () => false): Promise<LeaseAnswer> {
     return this.#atLeader(
       () => this.#lookUp(id, withKeys, 'beforeLookupWhenLeaseTimeToLive', isAbandoned),
@@ -171,21 +177,25 @@ export class LeaseRequests {
 
   async #askLeader(id: bigint, withKeys: boolean, deadlineMs: number): Promise<LeaseAnswer> {
     const { clock, remote, lessor, leaderUrls, leaderKind, followers, requestTimeoutMs } = this.#options;
+    const { asker, authRevision, barrier } = this.#options;
     const ask = async () => {
       if (clock.monotonicMs() > deadlineMs) throw new MemberError('timeout');
       // The answer of an etcd leader does not include a revision.
       const revision = this.#options.revision();
       const timeoutMs = withKeys ? requestTimeoutMs : this.#attemptMs;
-      return { revision, lease: await remote.leaseTimeToLive(leaderUrls, id, withKeys, timeoutMs) };
+      return { revision, lease: await remote.leaseTimeToLive(leaderUrls, id, withKeys, timeoutMs, asker()) };
     };
-    if (withKeys && (lessor.lookup(id)?.keys.size ?? 0) > shortListKeysMax) return this.#longLists.run(ask);
+    const isLong = withKeys && (lessor.keyCount(id) ?? 0) > shortListKeysMax;
     // An earlier release has connections for a quarter as many, from all its followers together.
-    return this.#questions.run(ask, leaderKind() === 'earlier' ? 4 * followers() : 1);
+    const size = leaderKind() === 'earlier' ? 4 * followers() : 1;
+    const answer = await (isLong ? this.#longLists.run(ask) : this.#questions.run(ask, size));
+    if (withKeys && authRevision() !== 0 && authRevision() !== answer.lease?.authRevision) await barrier();
+    return answer;
   }
 
   /** Like `timeToLive`, but on this member, which must be the leader. Used for requests forwarded by other members. */
-  async timeToLiveHere(id: bigint, withKeys: boolean): Promise<LeaseAnswer> {
-    return this.#lookUp(id, withKeys, 'beforeLookupWhenForwardLeaseTimeToLive');
+  async timeToLiveHere(id: bigint, withKeys: boolean, asker?: Asker): Promise<LeaseAnswer> {
+    return this.#lookUp(id, withKeys, 'beforeLookupWhenForwardLeaseTimeToLive', undefined, asker);
   }
 
   async #lookUp(
@@ -193,9 +203,10 @@ export class LeaseRequests {
     withKeys: boolean,
     point: FailpointName,
     isAbandoned?: () => boolean,
+    asker?: Asker,
   ): Promise<LeaseAnswer> {
     const { lessor, barrier, failpoints } = this.#options;
-    await barrier();
+    await barrier(asker);
     await failpoints?.hit(point);
     if (!lessor.isPrimary) throw new MemberError('not-primary-lessor');
     const info = lessor.lookup(id);
@@ -203,7 +214,7 @@ export class LeaseRequests {
     if (!info) return { revision, lease: undefined };
     const { grantedTtl, remainingTtl } = info;
     const keys = withKeys ? await lessor.keysOf(id, isAbandoned) : [];
-    return { revision, lease: { grantedTtl, remainingTtl, keys } };
+    return { revision, lease: { grantedTtl, remainingTtl, keys, authRevision: this.#options.authRevision() } };
   }
 
   /** Revokes expired leases through the log, a few at a time. */
@@ -237,10 +248,10 @@ export class LeaseRequests {
    * confirmation stays valid for half of that time.
    */
   async #ensureLeadership(): Promise<void> {
-    const { clock, lessor, electionMs, confirmLeadership } = this.#options;
+    const { clock, lessor, confirmLeadership } = this.#options;
     if (!lessor.isPrimary) throw new MemberError('not-primary-lessor');
+    if (this.#isConfirmed) return;
     const askedMs = clock.monotonicMs();
-    if (askedMs - this.#confirmedMs < electionMs / 2) return;
     await confirmLeadership().catch((cause) => {
       throw cause instanceof MemberError && cause.code === 'stopped'
         ? cause
@@ -249,6 +260,11 @@ export class LeaseRequests {
     // Another leader may have given the confirmation.
     if (!lessor.isPrimary) throw new MemberError('not-primary-lessor');
     this.#confirmedMs = askedMs;
+  }
+
+  get #isConfirmed(): boolean {
+    const { clock, electionMs } = this.#options;
+    return clock.monotonicMs() - this.#confirmedMs < electionMs / 2;
   }
 
   async #atLeader<T>(here: () => Promise<T>, there: (deadlineMs: number) => Promise<T>): Promise<T> {

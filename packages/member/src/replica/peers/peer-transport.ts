@@ -32,6 +32,21 @@ export interface PeerTransport {
   stop(): Promise<void>;
 }
 
+/** The member that forwards a question to the leader, and its raft term when it does. */
+export interface Asker {
+  readonly memberId: bigint;
+  readonly term: number;
+}
+
+/** The details of a lease that clients may see. */
+export interface LeaseTimeToLive {
+  readonly grantedTtl: number;
+  readonly remainingTtl: number;
+  readonly keys: readonly Uint8Array[];
+  /** The revision of the leader's users and roles, if authentication is on and the leader tells it. */
+  readonly authRevision?: number;
+}
+
 /** A lease's TTL in seconds if it was renewed. After `undecided`, ask again. */
 export type RenewalOutcome = number | 'not-found' | 'undecided';
 
@@ -52,9 +67,8 @@ export interface RemoteMembers {
     id: bigint,
     withKeys: boolean,
     timeoutMs?: number,
-  ): Promise<
-    { readonly grantedTtl: number; readonly remainingTtl: number; readonly keys: readonly Uint8Array[] } | undefined
-  >;
+    asker?: Asker,
+  ): Promise<LeaseTimeToLive | undefined>;
   /**
    * Asks the leader to promote a learner on behalf of the token's owner; resolves with the members after that. Rejects
    * with a MemberError if the leader refuses.

@@ -74,6 +74,14 @@ export class LinearizableReads {
     return gathering.leadership.promise;
   }
 
+  /** Like `barrier`, for a read index that the caller has had confirmed in another way. */
+  upTo(index: number): Promise<void> {
+    const reads = batch();
+    if (this.#isStopped) reads.reject(new MemberError('stopped'));
+    else this.#awaitIndex(reads, index);
+    return reads.promise;
+  }
+
   #gather(): Batch {
     if (this.#gathering) return this.#gathering;
     const gathering = batch();
@@ -108,6 +116,10 @@ export class LinearizableReads {
     const { batch } = this.#asked;
     this.#endQuestion();
     batch.leadership?.resolve();
+    this.#awaitIndex(batch, index);
+  }
+
+  #awaitIndex(batch: Batch, index: number): void {
     if (index <= this.#appliedIndex) batch.resolve();
     else this.#confirmed.push({ batch, index, confirmedMs: this.#options.clock.monotonicMs() });
     if (this.#confirmed.length > 0)

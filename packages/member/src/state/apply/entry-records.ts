@@ -40,9 +40,9 @@ export class EntryRecords {
   }
 
   #addKeysOf(leaseId: bigint, operations: RequestOp[]): void {
-    const keys = this.#state.lessor.lookup(leaseId)?.keys;
-    if (keys === undefined || operations.length + keys.size > operationsWithLeasesMax) return;
-    for (const key of keys) {
+    const { lessor } = this.#state;
+    if (operations.length + (lessor.keyCount(leaseId) ?? 0) > operationsWithLeasesMax) return;
+    for (const key of lessor.lookup(leaseId)?.keys ?? []) {
       const value = DeleteRangeRequest.create({ key: Buffer.from(key, 'latin1') });
       operations.push({ request: { case: 'requestDeleteRange', value } });
     }

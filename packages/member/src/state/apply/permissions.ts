@@ -88,11 +88,19 @@ export class Permissions {
   requireLeaseKeys(access: 'read' | 'write', caller: Caller, leaseId: bigint): void {
     // Administrators may do this regardless of the auth revision at which they were identified.
     if (leaseId === 0n || this.administratorError(caller) === undefined) return;
-    if (!this.#lessor.lookup(leaseId)?.keys.size) return;
+    if (!this.#lessor.keyCount(leaseId)) return;
     this.requireCurrent(caller);
     // The result holds for as long as users and roles stay the same.
     const check = `${access} ${this.#auth.revision} ${caller.name}`;
-    for (const key of this.#lessor.uncheckedKeys(leaseId, check)) {
+    const passesRange = (first: string, last: string) => {
+      try {
+        this.#auth.requireKeys(access, caller, Buffer.from(first, 'latin1'), Buffer.from(`${last}\0`, 'latin1'));
+        return true;
+      } catch {
+        return false;
+      }
+    };
+    for (const key of this.#lessor.uncheckedKeys(leaseId, check, passesRange)) {
       this.#auth.requireKeys(access, caller, Buffer.from(key, 'latin1'), emptyBytes);
     }
   }

@@ -1,0 +1,67 @@
+import { Sharing } from '@quorate/sharing';
+import { expect, it, vi } from 'vitest';
+import { openLessor } from '../testdata/test-lessor.ts';
+import { Expiry } from './expiry.ts';
+import { Lessor } from './lessor.ts';
+import { leaseSliceItems } from './sort-slices.ts';
+
+const count = 3 * leaseSliceItems.max;
+const last = BigInt(count);
+
+function withManyLeases() {
+  const opened = openLessor();
+  for (let id = 1n; id <= last; id++) opened.lessor.grant(id, 10);
+  return opened;
+}
+
+it('a new primary comes to its leases in later turns, and serves them meanwhile', async () => {
+  const { lessor, clock, expiredIds } = withManyLeases();
+  using watch = vi.spyOn(Expiry.prototype, 'watch');
+  lessor.promote(1_000);
+  expect(watch).not.toHaveBeenCalled();
+  expect(lessor.lookup(last)?.remainingTtl).toBe(11);
+  expect(lessor.renewAtOnce(last)).toBe(10);
+  lessor.revoke(last - 1n, () => {});
+  await clock.advance(10_000);
+  expect(expiredIds).toEqual([[last]]);
+  await clock.advance(30_000);
+  expect(new Set(expiredIds.flat()).size).toBe(count - 1);
+});
+
+it('a primary that steps down before it has come to its leases lets none expire', async () => {
+  const { lessor, clock, expiredIds } = withManyLeases();
+  lessor.promote(0);
+  lessor.demote();
+  await clock.advance(60_000);
+  expect(expiredIds).toEqual([]);
+});
+
+it('all leases that ran out during a pause get more time', async () => {
+  const { lessor, clock, expiredIds } = withManyLeases();
+  lessor.promote(0);
+  await clock.runTurns();
+  const monotonicMs = clock.monotonicMs.bind(clock);
+  clock.monotonicMs = () => monotonicMs() + 60_000;
+  await clock.advance(11_000);
+  expect(expiredIds).toEqual([]);
+  expect(lessor.lookup(last)?.remainingTtl).toBe(1);
+});
+
+it('the leases of a database are read in slices, also across commits', async () => {
+  const { lessor, backend, clock } = withManyLeases();
+  const reading = Lessor.read(backend, 2, new Sharing({ clock }));
+  await backend.forceCommit();
+  await clock.runTurns();
+  const { byId, digest } = await reading;
+  expect([byId.size, digest >>> 0]).toEqual([count, lessor.digest]);
+});
+
+it('a check sees single keys only where it does not pass a whole range', () => {
+  const { lessor } = openLessor();
+  lessor.grant(1n, 10);
+  for (let index = 0; index < count; index++) lessor.attach(1n, `a/${index}`);
+  lessor.attach(1n, 'b');
+  const seen = [...lessor.uncheckedKeys(1n, 'user', (_first, last) => last < 'b')];
+  expect(seen).toContain('b');
+  expect(seen.length).toBeLessThan(count / 20);
+});

@@ -1,0 +1,54 @@
+/** A prime, so that ids with a pattern spread as well. */
+const shardCount = 61;
+const idShardCount = BigInt(shardCount);
+
+/**
+ * A map in many parts. A `Map` that grows or shrinks moves all its entries at once, which takes 0.2 s for a million.
+ */
+export class ShardedMap<Key extends bigint | string, Value> {
+  readonly #shards = Array.from({ length: shardCount }, () => new Map<Key, Value>());
+  size = 0;
+
+  get(key: Key): Value | undefined {
+    return this.size === 0 ? undefined : this.#shardOf(key).get(key);
+  }
+
+  has(key: Key): boolean {
+    return this.get(key) !== undefined;
+  }
+
+  set(key: Key, value: Value): void {
+    const shard = this.#shardOf(key);
+    this.size -= shard.size;
+    this.size += shard.set(key, value).size;
+  }
+
+  delete(key: Key): void {
+    if (this.size > 0 && this.#shardOf(key).delete(key)) this.size--;
+  }
+
+  clear(): void {
+    for (const shard of this.#shards) shard.clear();
+    this.size = 0;
+  }
+
+  *keys(): Generator<Key, void> {
+    for (const shard of this.#shards) yield* shard.keys();
+  }
+
+  /** A snapshot in no particular order. A million take about 10 ms. */
+  values(): Value[] {
+    return ([] as Value[]).concat(...this.#shards.map((shard) => [...shard.values()]));
+  }
+
+  #shardOf(key: Key): Map<Key, Value> {
+    const hash = typeof key === 'string' ? hashOf(key) : Math.abs(Number((key as bigint) % idShardCount));
+    return this.#shards[hash % shardCount] as Map<Key, Value>;
+  }
+}
+
+function hashOf(text: string): number {
+  let hash = 0;
+  for (let index = 0; index < text.length; index++) hash = (Math.imul(hash, 31) + text.charCodeAt(index)) | 0;
+  return hash >>> 2;
+}
