@@ -17,7 +17,7 @@ export interface ForeignPeer {
   readonly address: string;
 }
 
-/** Remembers who keeps calling without being a member. To a member that has founded a second cluster, only that shows the first. */
+/** Remembers the strangers that keep calling. Nothing else tells the founder of a second cluster of the first. */
 export class ForeignPeers {
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   readonly #clusterId: bigint;
