@@ -5,6 +5,7 @@ import { S3Client, type S3ClientConfig } from '@aws-sdk/client-s3';
 import { getProfileName, loadSharedConfigFiles } from '@smithy/core/config';
 import { S3Agent } from './s3-agent.ts';
 import type { S3Location } from './s3-url.ts';
+import { verifyContainerCredentials } from './verify-container-credentials.ts';
 
 /** Time limits for a connection and for silence on it, in milliseconds. */
 const connectMsMax = 5_000;
@@ -43,6 +44,7 @@ export async function createS3Client(location: S3Location): Promise<S3Client> {
     // Files with credentials are read again by each client.
     ignoreCache: true,
   };
+  verifyContainerCredentials();
   const client = new S3Client(settings);
   // AWS's directory buckets are the only ones that refuse MD5.
   if (!location.bucket.endsWith('--x-s3')) sendContentMd5(client);
