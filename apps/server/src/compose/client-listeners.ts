@@ -5,7 +5,7 @@ import {
   type GrpcServer,
   type GrpcServerOptions,
 } from '@quorate/grpc-server';
-import { type Logger, RepeatedWarning } from '@quorate/ports';
+import { assert, type Logger, RepeatedWarning } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
 import { readProcessFacts } from '../metrics/proc-file.ts';
@@ -83,6 +83,7 @@ export class ClientListeners {
     const { sharing, logger, reusePort = false } = this.#options;
     for (const sameAddress of Map.groupBy(urls, ({ host, port }) => `${host}:${port}`).values()) {
       const tls = sameAddress.some(isSecure) ? this.#options.tls : undefined;
+      assert(tls !== undefined || !sameAddress.some(isSecure), 'a URL with TLS has a certificate');
       for (const address of await listenAddresses(sameAddress[0] as EtcdUrl, reusePort, all)) {
         const listener = new ClientListener({
           ...served,

@@ -1,6 +1,7 @@
 import type { Logger } from '@quorate/ports';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
+import { requiresCertificates } from '../tls/require-protection.ts';
 
 /** Warns if other machines can reach the client URLs without TLS or without authentication. */
 export function reportExposure(config: ServerConfig, isAuthEnabled: boolean, logger: Logger): void {
@@ -12,11 +13,12 @@ export function reportExposure(config: ServerConfig, isAuthEnabled: boolean, log
       'what-to-do': 'set --cert-file and --key-file and listen on https, or listen on 127.0.0.1 only',
     });
   }
-  if (reachable.length > 0 && !isAuthEnabled && !config.clientTls.clientCertAuth) {
+  const open = reachable.filter(({ scheme }) => scheme === 'http' || !requiresCertificates(config.clientTls));
+  if (open.length > 0 && !isAuthEnabled) {
     logger.warn(
       'other machines can reach this server, and authentication is disabled: anyone who connects can read and change everything',
       {
-        urls: reachable.map(({ text }) => text),
+        urls: open.map(({ text }) => text),
         'what-to-do':
           'enable it (etcdctl user add root; etcdctl auth enable), or require client certificates (--client-cert-auth)',
       },

@@ -251,9 +251,13 @@ describe('the command line', () => {
       'Detected that checkpointing is enabled without persistence. Consider enabling feature gate LeaseCheckpointPersist',
     ],
     ['--memory-mlock', '--memory-mlock has no effect, because Node.js cannot lock memory'],
+    [
+      '--peer-auto-tls --peer-client-cert-auth',
+      '--peer-client-cert-auth refuses the certificates of --peer-auto-tls, so other members cannot connect',
+    ],
     ['--peer-cert-allowed-cn=a', 'the allowed names have no effect, because no certificate is required'],
   ])('warns of %s', async (word, warning) => {
-    expect(await messages([word])).toContain(`warn: ${warning}`);
+    expect(await messages(word.split(' '))).toContain(`warn: ${warning}`);
     expect(await messages([])).not.toContain(`warn: ${warning}`);
   });
 

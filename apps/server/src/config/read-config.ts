@@ -205,6 +205,13 @@ function adviceFor(config: ServerConfig, values: FlagValues, given: ReadonlySet<
   notices.push(...namesWithoutEffect(config.clientTls, ''), ...namesWithoutEffect(config.peerTls, 'peer-'));
   const { peerTls, initialAdvertisePeerUrls } = config;
   const verifiesPeers = peerTls.clientCertAuth || peerTls.trustedCaFile !== '';
+  if (peerTls.auto && peerTls.certFile === '' && peerTls.clientCertAuth && peerTls.trustedCaFile === '') {
+    notices.push({
+      level: 'warn',
+      message: '--peer-client-cert-auth refuses the certificates of --peer-auto-tls, so other members cannot connect',
+      fields: { 'what-to-do': 'remove that flag, which etcd ignores here, or use certificates of a CA' },
+    });
+  }
   if (config.autoReplace && !(verifiesPeers && initialAdvertisePeerUrls.some(isSecure))) {
     notices.push({
       level: 'warn',

@@ -14,7 +14,7 @@ const messageBytesMax = 4 * 1024 * 1024;
 export function serviceTls(service: DiscoveryService, logger: Logger): ClientTls {
   const { certFile, keyFile, trustedCaFile } = service;
   const limits = { crlFile: '', cipherSuites: [], minVersion: 'TLS1.2', maxVersion: 'TLS1.3' } as const;
-  const trustAnyServer = usesTls(service) && service.insecureSkipTlsVerify;
+  const trustAnyServer = service.insecureSkipTlsVerify;
   try {
     return new ClientTls({ sources: { certFile, keyFile, trustedCaFile, ...limits }, trustAnyServer }, logger);
   } catch (error) {

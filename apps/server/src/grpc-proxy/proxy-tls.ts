@@ -3,8 +3,10 @@ import { join } from 'node:path';
 import type { Logger } from '@quorate/ports';
 import { skippedSuitesWarning } from '../config/cipher-suites.ts';
 import { ConfigError } from '../config/config-error.ts';
+import { parseEtcdUrl } from '../config/etcd-url.ts';
 import type { TlsVersion } from '../config/server-config.ts';
 import { ClientTls } from '../tls/client-tls.ts';
+import { requireProtection } from '../tls/require-protection.ts';
 import { selfSignedFiles } from '../tls/self-signed.ts';
 import { ServerTls } from '../tls/server-tls.ts';
 import type { ProxyValues } from './proxy-flags.ts';
@@ -40,31 +42,45 @@ function refuseCommonName(tls: ClientTls, file: string): void {
   throw new ConfigError('invalid', `cert has non empty Common Name (${name}): ${file}`);
 }
 
-/** TLS for connections from clients; undefined if there is no certificate. */
+/**
+ * TLS for connections from clients; undefined if no flag asks for it. Throws if the flags ask for protection that they
+ * would not get.
+ */
 export function clientTls(values: ProxyValues, host: string, log: Logger): ServerTls | undefined {
+  const limits = limitsOf(values);
   const given = { certFile: values['cert-file'], keyFile: values['key-file'] };
   const isGiven = given.certFile !== '' || given.keyFile !== '';
-  if (!isGiven && !values['auto-tls']) return undefined;
+  const hasCertificate = isGiven || values['auto-tls'];
+  const checks = { trustedCaFile: values['trusted-ca-file'], crlFile: values['client-crl-file'] };
+  const names = { allowedCommonNames: [], allowedHostnames: [] };
+  // The address has no scheme, so it is these flags that ask for TLS.
+  const isAsked = checks.trustedCaFile !== '' || checks.crlFile !== '';
+  const urls = [...(isAsked ? [parseEtcdUrl(`https://${values['listen-addr']}`)] : []), ...values['metrics-addr']];
+  requireProtection(urls, { ...checks, ...names, clientCertAuth: false }, hasCertificate, '');
+  if (!hasCertificate) return undefined;
   const folder = join(values['data-dir'], 'fixtures', 'proxy');
   const files = isGiven ? given : selfSignedFiles(folder, [host], values['self-signed-cert-validity']);
-  const skipped = skippedSuitesWarning(values['listen-cipher-suites']);
+  const skipped = skippedSuitesWarning(limits.cipherSuites);
   if (skipped !== undefined) log.warn(skipped);
   return new ServerTls(
     {
-      sources: {
-        ...files,
-        trustedCaFile: values['trusted-ca-file'],
-        crlFile: values['client-crl-file'],
-        cipherSuites: values['listen-cipher-suites'],
-        minVersion: versionOf('tls-min-version', values['tls-min-version'], 'TLS1.2'),
-        maxVersion: versionOf('tls-max-version', values['tls-max-version'], newest),
-      },
-      policy: { allowedCommonNames: [], allowedHostnames: [], skipSanVerification: true },
+      sources: { ...files, ...checks, ...limits },
+      policy: { ...names, skipSanVerification: true },
       clientCertAuth: false,
       alpnProtocols: ['h2', 'http/1.1'],
     },
     log,
   );
+}
+
+function limitsOf(values: ProxyValues) {
+  const minVersion = versionOf('tls-min-version', values['tls-min-version'], 'TLS1.2');
+  const maxVersion = versionOf('tls-max-version', values['tls-max-version'], newest);
+  const cipherSuites = values['listen-cipher-suites'];
+  if (minVersion > maxVersion) {
+    throw new ConfigError('invalid', `min version (${minVersion}) is greater than max version (${maxVersion})`);
+  }
+  return { minVersion, maxVersion, cipherSuites };
 }
 
 function versionOf(flag: string, text: string, byDefault: TlsVersion): TlsVersion {

@@ -12,7 +12,8 @@ import type { ConfigFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { dialOptions } from '../tls/client-tls.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
-import { plannedTls, requireTls } from '../tls/tls-from-config.ts';
+import { requireProtection } from '../tls/require-protection.ts';
+import { plannedTls } from '../tls/tls-from-config.ts';
 import { loadTlsMaterial, type TlsSources } from '../tls/tls-material.ts';
 import { mayOpen, requireAppendable, requireFiles, requireWritable } from './check-directories.ts';
 import { checkPeers, type Dialing, requireAcceptable } from './check-peers.ts';
@@ -78,7 +79,7 @@ export class StartRehearsal {
     const urls = isPeer ? listenPeerUrls : [...listenClientUrls, ...listenClientHttpUrls, ...listenMetricsUrls];
     if (!isPeer && !urls.some(isSecure)) return undefined;
     const { listener, dialer, selfSigned } = plannedTls(config, side);
-    requireTls(urls, listener, isPeer ? 'peer-' : '');
+    requireProtection(urls, isPeer ? config.peerTls : config.clientTls, listener !== undefined, isPeer ? 'peer-' : '');
     // A start replaces them if they are missing or unusable.
     for (const path of selfSigned) await this.#files.at(path, () => mayOpen(path, 'r'));
     const served = listener && (await this.#material(`${side} listener`, listener));

@@ -35,6 +35,11 @@ export const gatewayCommand: SubCommand<typeof flags> = {
     }
     const logger = log.named('tcp-gateway/tcp-gateway.ts');
     const discovered = await discoverEndpoints(values, values['trusted-ca-file'], logger);
+    if (values['trusted-ca-file'] !== '' && (discovered === undefined || values['insecure-discovery'])) {
+      logger.warn('--trusted-ca-file has no effect, because it only verifies endpoints that are found through DNS', {
+        'what-to-do': 'the gateway passes TLS through: set the TLS flags of the members and their clients',
+      });
+    }
     const addresses = discovered ?? values.endpoints.map(toBackendAddress);
     const listenHosts = await resolveListenHost(listenAddress.host);
     const checks = addresses.map((each) => refuseItself(each, listenHosts, listenAddress.port, values['listen-addr']));

@@ -1,10 +1,11 @@
-import { isSecure } from '../config/etcd-url.ts';
+import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import type { ClientTls } from './client-tls.ts';
 import { ExpiryWarnings } from './expiry-warnings.ts';
+import { admissionFlags, requireProtection } from './require-protection.ts';
 import type { ServerTls } from './server-tls.ts';
-import { clientListenerTls, dialerTls, peerListenerTls, requireTls } from './tls-from-config.ts';
+import { clientListenerTls, dialerTls, peerListenerTls } from './tls-from-config.ts';
 import type { UsedCertificate } from './tls-material.ts';
 
 /** TLS for a member's listeners and for its connections to other members. Each is undefined if it does not use TLS. */
@@ -20,7 +21,8 @@ export class MemberTls {
     this.peerListener = peerListenerTls(config, log.named('tls/peer'));
     this.peerDialer = dialerTls(config, 'peer', log.named('tls/peer-dialer'));
     const { listenClientUrls, listenClientHttpUrls, listenMetricsUrls } = config;
-    if ([...listenClientUrls, ...listenClientHttpUrls, ...listenMetricsUrls].some(isSecure)) {
+    const clientUrls = [...listenClientUrls, ...listenClientHttpUrls];
+    if ([...clientUrls, ...listenMetricsUrls].some(isSecure)) {
       this.clientListener = clientListenerTls(config, log.named('tls/client'));
       this.clientDialer = dialerTls(config, 'client', log.named('tls/client-dialer'));
     } else if (config.clientTls.certFile !== '' || config.clientTls.keyFile !== '') {
@@ -28,8 +30,10 @@ export class MemberTls {
         .named('tls/member-tls.ts')
         .warn('scheme is http or unix while key and cert files are present; ignoring key and cert files');
     }
-    requireTls(config.listenPeerUrls, this.peerListener, 'peer-');
-    requireTls(config.listenClientUrls, this.clientListener, '');
+    requireProtection(config.listenPeerUrls, config.peerTls, this.peerListener !== undefined, 'peer-');
+    requireProtection([...clientUrls, ...listenMetricsUrls], config.clientTls, this.clientListener !== undefined, '');
+    reportPlainUrls(config.listenPeerUrls, admissionFlags(config.peerTls, 'peer-'), log);
+    reportPlainUrls(clientUrls, admissionFlags(config.clientTls, ''), log);
     this.#warnings = new ExpiryWarnings(() => this.certificates(), log.named('tls/expiry-warnings.ts'));
   }
 
@@ -50,4 +54,15 @@ export class MemberTls {
     this.#warnings.close();
     for (const tls of [this.peerListener, this.peerDialer, this.clientListener, this.clientDialer]) tls?.close();
   }
+}
+
+/** As in etcd, such URLs work: a local port beside a protected one is common, and so is a cluster on its way to TLS. */
+function reportPlainUrls(urls: readonly EtcdUrl[], flags: readonly string[], log: RootLogger): void {
+  const plain = urls.filter((url) => !isSecure(url)).map(({ text }) => text);
+  if (plain.length === 0 || flags.length === 0) return;
+  log.named('tls/member-tls.ts').warn('URLs without TLS ask nobody for a certificate, whatever the flags say', {
+    urls: plain,
+    flags,
+    'what-to-do': 'listen on https, unless everybody who can reach these URLs may use them',
+  });
 }

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import type { Logger } from '@quorate/ports';
 import { serverNameOf } from '@quorate/ports/internal';
-import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig, TransportSecurity } from '../config/server-config.ts';
 import { TlsSetupError } from '../config/tls-setup-error.ts';
 import { ClientCertificates } from './client-certificates.ts';
@@ -89,19 +88,6 @@ function expectedName({ discovery, peerTls }: TlsConfig, side: 'client' | 'peer'
   return side === 'peer' && peerTls.trustedCaFile === '' && discovery?.by === 'dns'
     ? serverNameOf(discovery.domain)
     : undefined;
-}
-
-/**
- * Throws a `TlsSetupError` if a URL requires TLS that is not configured. The flags for it begin with the prefix.
- */
-export function requireTls(urls: readonly EtcdUrl[], tls: object | undefined, prefix: '' | 'peer-'): void {
-  const secure = urls.find((url) => url.scheme === 'https' || url.scheme === 'unixs');
-  if (secure !== undefined && tls === undefined) {
-    throw new TlsSetupError(
-      'files',
-      `cannot listen on TLS for ${secure.host}:${secure.port}: KeyFile and CertFile are not presented; set --${prefix}cert-file and --${prefix}key-file, or --${prefix}auto-tls`,
-    );
-  }
 }
 
 function isSelfSigned(tls: TransportSecurity): boolean {

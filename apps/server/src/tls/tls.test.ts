@@ -24,9 +24,10 @@ import { parseEtcdUrls } from '../config/etcd-url.ts';
 import type { TransportSecurity } from '../config/server-config.ts';
 import type { ProxyValues } from '../grpc-proxy/proxy-flags.ts';
 import { clientTls } from '../grpc-proxy/proxy-tls.ts';
+import { requireProtection } from './require-protection.ts';
 import { selfSignedFiles } from './self-signed.ts';
 import type { ServerTls } from './server-tls.ts';
-import { clientListenerTls, dialerTls, peerListenerTls, requireTls } from './tls-from-config.ts';
+import { clientListenerTls, dialerTls, peerListenerTls } from './tls-from-config.ts';
 
 const notBefore = new Date(Date.now() - 3_600_000);
 const notAfter = new Date(Date.now() + 3_600_000);
@@ -219,7 +220,7 @@ describe('a listener with certificates', () => {
     expect(attempt({ ...one, crlFile: write('crl', 'nonsense') })).toThrow('is not a certificate revocation list');
     expect(attempt(one, { cipherSuites: ['foo'] })).toThrow('unexpected TLS cipher suite "foo"');
     expect(attempt({ ...one, allowedCommonNames: ['a'], allowedHostnames: ['b'] })).toThrow('mutually exclusive');
-    expect(() => requireTls(parseEtcdUrls('https://127.0.0.1:1'), undefined, 'peer-')).toThrow(
+    expect(() => requireProtection(parseEtcdUrls('https://127.0.0.1:1'), configOf({}).peerTls, false, 'peer-')).toThrow(
       'cannot listen on TLS for 127.0.0.1:1: KeyFile and CertFile are not presented; set --peer-cert-file and --peer-key-file, or --peer-auto-tls',
     );
     expect(clientListenerTls(configOf({}), silentLogger)).toBeUndefined();
@@ -312,6 +313,8 @@ describe('client certificates', () => {
       'cert-file': files.certFile,
       'key-file': files.keyFile,
       'client-crl-file': '',
+      'listen-addr': '127.0.0.1:1',
+      'metrics-addr': [],
       'data-dir': folder,
       'trusted-ca-file': write('ca.pem', authority.certificate),
       'listen-cipher-suites': [],

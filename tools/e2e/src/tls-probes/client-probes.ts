@@ -6,6 +6,9 @@ import { bareEnvironment } from '../programs/bare-environment.ts';
 import type { Pair } from './authority.ts';
 import type { Findings } from './port-probes.ts';
 
+/** The first byte of a TLS connection. */
+const handshakeRecord = 22;
+
 /**
  * Runs a program against a server that presents `pair`, until its first connection has sent data or has closed. Finds
  * what it offers in its hello, and whether it trusts the server.
@@ -43,7 +46,10 @@ export async function probeClient(
       if (sockets.length === 0) throw new Error(`${program} did not connect: ${(await log).join('')}`);
       return hello.promise;
     });
-    return { ...offersIn(await Promise.race([hello.promise, ended])), server: await verdict.promise };
+    const first = await Promise.race([hello.promise, ended]);
+    return first[0] === handshakeRecord
+      ? { ...offersIn(first), server: await verdict.promise }
+      : { server: 'plain text' };
   } finally {
     child.kill('SIGKILL');
     await closed;

@@ -43,6 +43,12 @@ export class Prober {
     return this.handshake(options, (socket) => ask(socket));
   }
 
+  /** The same without TLS. A port may explain with status 400 that it wants TLS. */
+  async askInPlainText(): Promise<string> {
+    const socket = connectPlain(this.#port, '127.0.0.1');
+    return ask(socket, /^HTTP\/1.1 (?!400)/).finally(() => socket.destroy());
+  }
+
   /** The session that the server offers for later. */
   async session(options: ConnectionOptions): Promise<{ session?: Buffer }> {
     const found: { session?: Buffer } = {};
@@ -72,9 +78,9 @@ export class Prober {
   }
 }
 
-function ask(socket: Socket): Promise<string> {
+function ask(socket: Socket, served = /^HTTP\/1.1 /): Promise<string> {
   return new Promise((resolve) => {
-    socket.once('data', (chunk) => resolve(String(chunk).startsWith('HTTP/1.1 ') ? 'served' : 'refused'));
+    socket.once('data', (chunk) => resolve(served.test(String(chunk)) ? 'served' : 'refused'));
     socket.on('error', () => resolve('refused')).once('close', () => resolve('refused'));
     socket.write(request);
   });
