@@ -34,9 +34,11 @@ import { RecentEvents } from '../metrics/recent-events.ts';
 import { recoveryMetrics } from '../metrics/recovery-metrics.ts';
 import { runtimeMetrics } from '../metrics/runtime-metrics.ts';
 import { scrapeMetrics } from '../metrics/scrape-metrics.ts';
+import { SetAsideFiles } from '../metrics/set-aside-files.ts';
 import { sharingMetrics } from '../metrics/sharing-metrics.ts';
 import { SpaceForecast } from '../metrics/space-forecast.ts';
 import { storageMetrics } from '../metrics/storage-metrics.ts';
+import { SuspendedFeatures } from '../metrics/suspended-features.ts';
 import type { MemoryWatch } from '../process/memory-watch.ts';
 import type { StartCheck } from '../start-check/start-check.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
@@ -104,6 +106,8 @@ export async function offerServices(
     stall: () => runtime.harmfulStalls.computing + runtime.harmfulStalls.disk,
     pause: () => runtime.harmfulStalls['not-scheduled'],
   });
+  const suspended = new SuspendedFeatures(member, clock, log.named('metrics/suspended-features.ts'));
+  const setAside = new SetAsideFiles(clock, [`${config.dataDir}/member`, config.walDir]);
   const metrics = [
     memberMetrics(member, { quotaBytes, featureGates: config.featureGates }),
     storageMetrics(member),
@@ -118,6 +122,8 @@ export async function offerServices(
     freeSpace,
     events,
     startCheck,
+    suspended,
+    setAside,
     prefixQuotaMetrics(member.prefixQuotas, config.metricsNames === true),
     ...(config.metricsNames ? [nameMetrics(activity, () => usage.topPrefixes())] : []),
     logMetrics(log, auditLog),
@@ -135,6 +141,8 @@ export async function offerServices(
   usage.start();
   forecast.start();
   events.start();
+  suspended.start();
+  await setAside.start(log.named('metrics/set-aside-files.ts'));
   activity.start();
   startCheck.start();
   return () => {
@@ -142,6 +150,8 @@ export async function offerServices(
     usage.stop();
     forecast.stop();
     events.stop();
+    suspended.stop();
+    setAside.stop();
     activity.stop();
     startCheck.stop();
     runtime.stop();

@@ -12,6 +12,7 @@ import { membershipFindings } from './membership-findings.ts';
 import { progressFindings } from './progress-findings.ts';
 import { quorumFindings } from './quorum-findings.ts';
 import { recoveryFindings } from './recovery-findings.ts';
+import { setAsideFindings } from './set-aside-findings.ts';
 import { spaceFindings } from './space-findings.ts';
 import { splitFindings } from './split-findings.ts';
 import { stallFindings } from './stall-findings.ts';
@@ -40,6 +41,7 @@ export function findingsOf(view: ClusterView, logSyncMs: SyncTimes): Finding[] {
     ...agreementFindings(view),
     ...membershipFindings(view),
     ...spaceFindings(view),
+    ...setAsideFindings(view),
     ...progress,
     ...machineFindings(view, logSyncMs),
     ...stallFindings(view),

@@ -73,3 +73,17 @@ it.each([
     expect.stringMatching(`^warning: .* ${upgrade}`),
   ]);
 });
+
+it('a setting that has no effect for the sake of etcd is noted', () => {
+  const withCheckpoints = (isOff: 0 | 1): Running => {
+    const running = quorate('3.5', 1);
+    return {
+      ...running,
+      metrics: `${running.metrics}quorate_feature_suspended{feature="lease-checkpoints"} ${isOff}\n`,
+    };
+  };
+  expect(findings(withCheckpoints(0), withCheckpoints(0))).toEqual([]);
+  expect(findings(etcd('3.5.36'), withCheckpoints(1))).toEqual([
+    expect.stringMatching(/^note: The feature lease-checkpoints is off at m2\. While a member runs etcd/),
+  ]);
+});

@@ -1,5 +1,6 @@
 import { wantedEtcd } from '@quorate/protocol/internal';
-import { type ClusterView, namesOf } from './cluster-view.ts';
+import { suspendedFeatures } from '../conditions/suspended-features.ts';
+import { type ClusterView, metricOf, namesOf } from './cluster-view.ts';
 import { type Finding, found, noted } from './finding.ts';
 import { wayBackOf } from './way-back.ts';
 
@@ -8,7 +9,12 @@ const forgetfulEtcd = /^3\.5\.1?\d(?!\d)/;
 
 /** An etcd that is too old for a migration, a way back that is about to close, and members that differ in version. */
 export function versionFindings(view: ClusterView): Finding[] {
-  return [...outdatedEtcdFindings(view), ...closingFindings(view), ...mixtureFindings(view)];
+  return [
+    ...outdatedEtcdFindings(view),
+    ...closingFindings(view),
+    ...suspendedFindings(view),
+    ...mixtureFindings(view),
+  ];
 }
 
 function outdatedEtcdFindings({ members }: ClusterView): Finding[] {
@@ -30,6 +36,15 @@ function closingFindings(view: ClusterView): Finding[] {
   if (!wayBack?.isClosing) return [];
   const advice = { key: 'way-back-closing/unheld', version: wayBack.clusterVersion } as const;
   return [found('warning', advice, 'No member holds the cluster version.')];
+}
+
+function suspendedFindings({ members }: ClusterView): Finding[] {
+  return (Object.keys(suspendedFeatures) as (keyof typeof suspendedFeatures)[]).flatMap((feature) => {
+    const off = members.filter((member) => metricOf(member, 'quorate_feature_suspended', { feature }) === 1);
+    return off.length === 0
+      ? []
+      : [found('note', `hint/${feature}`, `The feature ${feature} is off at ${namesOf(off)}.`)];
+  });
 }
 
 function mixtureFindings({ members }: ClusterView): Finding[] {

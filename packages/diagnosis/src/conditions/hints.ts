@@ -1,4 +1,5 @@
 import { ofResources } from './of-resources.ts';
+import { suspendedFeatures } from './suspended-features.ts';
 
 /** Advice that belongs to no condition, because nothing is wrong or a check could not run. */
 export const hints = {
@@ -13,4 +14,7 @@ export const hints = {
   'close-way-back': 'To close it for good, restart every member with hold-cluster-version=false.',
   'old-backups': 'The list says how to remove them.',
   'unseen-certificates': 'Check them yourself.',
+  'set-aside':
+    'Once the cluster is healthy, delete member.damaged-* in its data directory, and the like beside its --wal-dir.',
+  ...suspendedFeatures,
 } as const satisfies Record<string, string>;

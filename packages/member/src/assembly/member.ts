@@ -44,9 +44,8 @@ export class Member extends Replica {
     const countConnected = (members: readonly ClusterMember[]) => parts.membershipRequests.countConnected(members);
     this.replacements = new Replacements({
       ...changing,
-      get learnersMax() {
-        return support.learnersMax;
-      },
+      learnersMax: options.learnersMax,
+      possibleEtcds35: () => support.possibleEtcds35(),
       isReachable,
       isDamaged: () => damage.found !== undefined,
       isCorrupt: (id) => alarms.isRaised(id, AlarmType.Corrupt),

@@ -56,7 +56,7 @@ export function replicaParts(options: MemberOptions, booted: BootedMember, lifec
   const requests = requestParts(options, booted, consensus, (): AppliedProgress => applying.applier.progress);
   const core: Core = { ...consensus, ...requests, ...snapshotParts(options, booted, consensus, lifecycle) };
   const applying = applyingParts(options, booted, core, lifecycle);
-  const leases = leaseParts(options, booted, core, applying.version);
+  const leases = leaseParts(options, booted, core);
   return { state: booted.state, ...core, ...applying, ...leases, ...membershipParts(options, booted, core) };
 }
 
@@ -264,12 +264,12 @@ function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMembe
   return { version, slowApplies, applier };
 }
 
-function leaseParts(options: MemberOptions, { state }: BootedMember, parts: Core, version: ClusterVersion) {
+function leaseParts(options: MemberOptions, { state }: BootedMember, parts: Core) {
   const { basics, node, loop, leadership, transport, writes, leaseReads, support } = parts;
   const { membership, consistentIndex, auth, lessor, store } = state;
   const log = { node, loop, writes, appliedIndex: () => consistentIndex.index };
   const checkpoints = options.leaseCheckpointSeconds !== undefined;
-  const leaseProposals = new LeaseProposals({ ...basics, ...log, lessor, auth, version, support, checkpoints });
+  const leaseProposals = new LeaseProposals({ ...basics, ...log, lessor, auth, support, checkpoints });
   const leases = new LeaseRequests({
     ...basics,
     remote: options.remote,

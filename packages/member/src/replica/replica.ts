@@ -260,6 +260,19 @@ export abstract class Replica {
     return this.#parts.support.mayIncludeEtcd;
   }
 
+  /**
+   * @internal Every setting that can be without effect for the sake of etcd members, and whether it is. A held cluster
+   * version alone suspends nothing.
+   */
+  get suspendedFeatures(): Readonly<Record<'lease-checkpoints' | 'several-learners', boolean>> {
+    const { leaseCheckpointSeconds, learnersMax } = this.#options;
+    const { leaseProposals, support } = this.#parts;
+    return {
+      'lease-checkpoints': leaseCheckpointSeconds !== undefined && !leaseProposals.usesCheckpoints,
+      'several-learners': support.learnersMax < learnersMax,
+    };
+  }
+
   /** Defined while the member waits for other voters before it votes. */
   get withheldVote(): WithheldVote | undefined {
     return this.#parts.node.basicStatus().leaderId === 0n ? this.#parts.awaited.withheld : undefined;

@@ -2,9 +2,10 @@ import { scenarioOf } from './signals/fault.ts';
 import { faults } from './signals/faults.ts';
 import { healthy } from './signals/healthy.ts';
 import type { Scenario } from './suite/scenario.ts';
-import { chart, kubeadm } from './suite/setups.ts';
+import { chart, held, kubeadm } from './suite/setups.ts';
 import { disks } from './topics/disks.ts';
 import { filesAndSettings } from './topics/files-and-settings.ts';
+import { heldVersion } from './topics/held-version.ts';
 import { leases } from './topics/leases.ts';
 import { nameServers } from './topics/name-servers.ts';
 import { names } from './topics/names.ts';
@@ -23,6 +24,12 @@ const deployed = [chart, kubeadm].flatMap((setup) =>
     .map((each) => ({ ...each, name: `${each.name}, ${setup.label}`, setup, isVariation: true })),
 );
 
+/** Everybody who comes from etcd 3.5 recovers with its version held. */
+const whileHeld = [...recovery, ...olderCopies, ...options].map((each) => {
+  const setup = held(each.setup);
+  return { ...each, name: `${each.name}, ${setup.label}`, setup, isVariation: true };
+});
+
 /** All scenarios. */
 export const scenarios: readonly Scenario[] = [
   ...names,
@@ -32,6 +39,8 @@ export const scenarios: readonly Scenario[] = [
   ...olderCopies,
   ...options,
   ...deployed,
+  ...heldVersion,
+  ...whileHeld,
   ...newAddresses,
   ...filesAndSettings,
   ...networks,

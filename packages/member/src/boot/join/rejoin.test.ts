@@ -117,10 +117,25 @@ it('does not undo its removal by an operator', async () => {
 
 it('gives up on a disk that has damaged its log three times before', async () => {
   const { disk, cluster, start, damage } = machine();
+  for (let round = 0; round < 3; round++) {
+    damage();
+    expect(await start()).toBe(`${successorOf(member(3n)).id}`);
+    cluster.members = founders;
+    await disk.removeTree('/log/wal');
+  }
   damage();
-  disk.place('/data/member.damaged-3/snap/db', new Uint8Array(0));
   expect(await start()).toContain('set aside 3 times before');
   expect(cluster.members).toEqual(founders);
+  await disk.removeTree('/data/member.damaged-2');
+  expect(await start()).toBe(`${successorOf(member(3n)).id}`);
+});
+
+it('the files of members that an operator has removed do not count against the disk', async () => {
+  const { disk, start, damage } = machine();
+  damage();
+  for (const number of [1, 2, 3]) disk.place(`/data/member.damaged-${number}/snap/db`, new Uint8Array(1));
+  expect(await start()).toBe(`${successorOf(member(3n)).id}`);
+  expect(disk.paths()).toContain('/data/member.damaged-4/snap/db');
 });
 
 it('does not undo a removal that follows a refusal, even after a restart', async () => {

@@ -12,6 +12,7 @@ import type { Findings, Found } from '../decide.ts';
 import type { RecoveryState } from '../recovery-state.ts';
 import { bootstrapOf, ownUrlsIn, urlsOf, viewOf } from './bootstrap.ts';
 import type { ClusterView, InitialCluster, Joiner, MarkerFile, MemberBootstrap } from './joiner.ts';
+import { countSelfReplacements } from './set-aside.ts';
 
 /** Pause between two rounds of questions, and between two reminders of why the member waits, in milliseconds. */
 const roundMs = 500;
@@ -31,7 +32,8 @@ const noQuorumAdvice =
   'mount its disk if that is missing, and start the others; only if a majority has lost its data for good, restore a ' +
   'backup, or use --force-new-cluster on an intact member, which loses the writes that it lacks';
 
-type Place = Pick<BootOptions, 'clock' | 'disk' | 'forceNewCluster'> & MemberDirectory & { readonly joiner: Joiner };
+type Place = Pick<BootOptions, 'clock' | 'disk' | 'logger' | 'forceNewCluster'> &
+  MemberDirectory & { readonly joiner: Joiner };
 
 /** What the other members say about this one. */
 interface Report extends Pick<Findings, 'peers'> {
@@ -116,9 +118,12 @@ export class Rejoin {
   async replace(found: Found): Promise<Partial<Found>> {
     const { view, self = this.#recovery.replacing } = this.#report;
     assert(view !== undefined && self !== undefined, 'a quorum has said which member this is');
-    const isWorn = !isEmpty(found) && (await this.#exists(`${this.#layout.memberDirectory}.damaged-${setAsideMax}`));
+    const isWorn = !isEmpty(found) && (await countSelfReplacements(this.#options, this.#layout)) >= setAsideMax;
     const { reason, isFinal } = isWorn
-      ? { reason: `its files were set aside ${setAsideMax} times before; check the disk`, isFinal: true }
+      ? {
+          reason: `its files were set aside ${setAsideMax} times before; check the disk, and then delete member.damaged-*`,
+          isFinal: true,
+        }
       : await this.#replace(self, view);
     this.#report = { peers: 'refused', view, detail: reason };
     if (isFinal) return { peers: 'refused' };

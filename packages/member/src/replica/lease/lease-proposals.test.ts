@@ -30,6 +30,16 @@ it('a leader without the gate gives the full time, and cancels the checkpoints t
   expect(cluster.leader.member.state.lessor.lookup(1n)?.remainingTtl).toBeGreaterThan(300);
 });
 
+it('with the gate, a lease keeps its remaining time through a restart while the version 3.5 is held', async () => {
+  const cluster = await withOldLease({ leaseCheckpointSeconds: 300, holdsClusterVersion: true });
+  for (const machine of cluster.members) await machine.stop();
+  await cluster.start();
+  const { state, suspendedFeatures } = cluster.leader.member;
+  expect(state.clusterStore.clusterVersion).toBe('3.5.0');
+  expect(state.lessor.lookup(1n)?.remainingTtl).toBeLessThanOrEqual(21);
+  expect(suspendedFeatures['lease-checkpoints']).toBe(false);
+});
+
 it('with the gate, checkpoints are cancelled when a member turns out to run etcd', async () => {
   const cluster = new TestCluster(3, { leaseCheckpointSeconds: 10 });
   let kinds: 'etcd' | Set<string> = new Set();
@@ -42,6 +52,7 @@ it('with the gate, checkpoints are cancelled when a member turns out to run etcd
   await cluster.clock.advance(11_000);
   expect(storedTtls(cluster)).toEqual([310, 310]);
   kinds = 'etcd';
+  expect(cluster.leader.member.suspendedFeatures['lease-checkpoints']).toBe(true);
   for (const ms of [1_000, 30_000]) {
     await cluster.clock.advance(ms);
     expect(storedTtls(cluster)).toEqual([320, 320]);

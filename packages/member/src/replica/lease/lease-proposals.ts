@@ -3,7 +3,6 @@ import type { Checkpoint, Lessor } from '@quorate/lease';
 import { LeaseCheckpointRequest, LeaseRevokeRequest } from '@quorate/protocol';
 import type { MemberMeasures } from '../../state/member-measures.ts';
 import type { RaftLoop } from '../loop/raft-loop.ts';
-import type { ClusterVersion } from '../version/cluster-version.ts';
 import type { EntrySupport } from '../version/entry-support.ts';
 import type { WritePath } from '../write-path/write-path.ts';
 import { ReusedLeaseIds, type ReusedLeaseIdsOptions } from './reused-lease-ids.ts';
@@ -13,7 +12,6 @@ export interface LeaseProposalsOptions extends ReusedLeaseIdsOptions {
   readonly lessor: Pick<Lessor, 'has' | 'isExpired'>;
   readonly loop: Pick<RaftLoop, 'term'>;
   readonly auth: Pick<AuthStore, 'revision'>;
-  readonly version: Pick<ClusterVersion, 'keepsRemainingTtl'>;
   readonly support: Pick<EntrySupport, 'includesEtcd'>;
   readonly measures: MemberMeasures;
   /** The gate `LeaseCheckpoint`. */
@@ -47,11 +45,11 @@ export class LeaseProposals {
   /**
    * Whether the remaining times of leases are replicated. etcd without the gate applies a checkpoint, never cancels
    * it, and renews the lease only to that time. So they must not be left where such an etcd may lead: in the files
-   * unless the flags have the gate, and in a cluster with etcd members, whose flags are not known.
+   * unless the flags have the gate, and in a cluster with etcd members, whose flags are not known. The cluster
+   * version does not matter, because etcd 3.5 reads them too.
    */
   get usesCheckpoints(): boolean {
-    const { checkpoints, version, support } = this.#options;
-    return checkpoints && version.keepsRemainingTtl && !support.includesEtcd;
+    return this.#options.checkpoints && !this.#options.support.includesEtcd;
   }
 
   /** Makes all members know the remaining times of leases. */

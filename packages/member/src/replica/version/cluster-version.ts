@@ -25,7 +25,7 @@ const intervalMs = 4000;
 /** etcd's `--downgrade-check-time`. */
 const downgradeCheckMsDefault = 5000;
 
-/** From this cluster version on, the database records its own version and the remaining times of leases. */
+/** From this cluster version on, the database records its own version. */
 const versionedStorage = { major: 3, minor: 6, patch: 0 };
 
 /** The oldest etcd that can take over our files. A cluster that starts under the hold gets this version. */
@@ -254,7 +254,7 @@ export class ClusterVersion {
     });
   }
 
-  /** Whether every member stores the remaining times of leases, so that they can be sent. */
+  /** @deprecated Whether the cluster version is at least 3.6. Checkpoints of leases do not depend on it. */
   get keepsRemainingTtl(): boolean {
     return this.#isAtLeast(this.#options.clusterStore.clusterVersion ?? '');
   }

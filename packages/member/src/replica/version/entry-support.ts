@@ -1,6 +1,6 @@
 import { pause } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
-import { isStarted } from '@quorate/snapshot';
+import { type ClusterMember, isStarted } from '@quorate/snapshot';
 import type { Membership } from '../../state/cluster/membership.ts';
 import type { RequestKind } from '../../state/entry/request-envelope.ts';
 import { MemberError } from '../../state/member-error.ts';
@@ -81,17 +81,26 @@ export class EntrySupport {
 
   /** Whether a member runs etcd, or has not connected since this one started and so may. */
   get mayIncludeEtcd(): boolean {
-    const { memberId, state, transport } = this.#options;
-    if (transport.entryKindsOf === undefined) return false;
-    const others = state.membership.list().filter((member) => member.id !== memberId);
-    return others.some((member) => {
-      const known = transport.entryKindsOf?.(member.id);
-      return known === 'etcd' || (known === undefined && isStarted(member));
-    });
+    return this.#possibleEtcds().length > 0;
   }
 
   get mayIncludeEtcd35(): boolean {
-    return this.#options.state.clusterStore.clusterVersion?.startsWith('3.5.') === true && this.mayIncludeEtcd;
+    return this.possibleEtcds35().length > 0;
+  }
+
+  /** @internal The members that run etcd 3.5, or may. */
+  possibleEtcds35(): readonly ClusterMember[] {
+    return this.#options.state.clusterStore.clusterVersion?.startsWith('3.5.') ? this.#possibleEtcds() : [];
+  }
+
+  #possibleEtcds(): readonly ClusterMember[] {
+    const { memberId, state, transport } = this.#options;
+    if (transport.entryKindsOf === undefined) return [];
+    return state.membership.list().filter((member) => {
+      if (member.id === memberId) return false;
+      const known = transport.entryKindsOf?.(member.id);
+      return known === 'etcd' || (known === undefined && isStarted(member));
+    });
   }
 
   /** Whether a member is known to run etcd. */

@@ -111,3 +111,13 @@ it('adds nobody without a predecessor while a voter is unreachable', () => {
   expect(() => cluster(voters(5), [4n]).replacements.requireAllVoters()).toThrow('member m4 is unreachable');
   expect(() => cluster(voters(5), []).replacements.requireAllVoters()).not.toThrow();
 });
+
+it('beside a learner, only a possible etcd 3.5 that stays stands in the way', async () => {
+  const members = [...voters(5), member(6n, true)];
+  const absent = [member(4n), member(5n)];
+  const { membership, replacements } = cluster(members, [4n, 5n], 2, { possibleEtcds35: () => absent });
+  await expect(replacements.replace(member(5n))).rejects.toThrow('member m4 may run etcd 3.5');
+  expect(membership.list()).toEqual(members);
+  absent.shift();
+  expect(await replacements.replace(member(5n))).toEqual(membership.list().find(({ name }) => name === 'm5'));
+});

@@ -28,6 +28,8 @@ export interface ReplacementsOptions
   readonly isCorrupt: (id: bigint) => boolean;
   /** Whether a member was found to have other keys than this one, and no majority has outvoted it. */
   readonly mayBeRight?: (id: bigint) => boolean | Promise<boolean>;
+  /** @internal The members that may run etcd 3.5, which refuses a second learner whatever `learnersMax` says. */
+  readonly possibleEtcds35?: () => readonly ClusterMember[];
   /** How many of the members have been connected for some seconds, this one included. */
   readonly countConnected: (members: readonly ClusterMember[]) => number;
 }
@@ -81,7 +83,7 @@ export class Replacements {
     if (added) return added;
     const isKnown = membership.get(lost.id) !== undefined || membership.isRemoved(lost.id);
     if (!isKnown || membership.isRemoved(successor.id)) throw new MemberError('member-not-found');
-    this.#requireRoom(lost, successor);
+    const learnersMax = this.#requireRoom(lost, successor);
     if (membership.get(lost.id)) {
       this.#requireLost(lost);
       this.#requireIntact(lost, mayBeRight);
@@ -90,7 +92,7 @@ export class Replacements {
     }
     for (let attempt = 1; ; attempt++) {
       try {
-        await propose(additionOf(successor, this.#options.learnersMax)).catch(unless('member-id-exists'));
+        await propose(additionOf(successor, learnersMax)).catch(unless('member-id-exists'));
         return successor;
       } catch (error) {
         if (attempt < additionsMax) continue;
@@ -99,9 +101,12 @@ export class Replacements {
     }
   }
 
-  /** Nobody is removed whose successor would be refused, or while another successor is still catching up. */
-  #requireRoom(lost: ClusterMember, successor: ClusterMember): void {
-    const { membership, learnersMax } = this.#options;
+  /**
+   * Nobody is removed whose successor would be refused, or while another successor is still catching up. Returns the
+   * limit on learners to propose with.
+   */
+  #requireRoom(lost: ClusterMember, successor: ClusterMember): number {
+    const { membership, learnersMax, possibleEtcds35 } = this.#options;
     const others = membership.list().filter(({ id }) => id !== lost.id);
     if (others.some(({ peerUrls }) => peerUrls.some((url) => successor.peerUrls.includes(url)))) {
       throw new MemberError('peer-url-exists');
@@ -112,6 +117,12 @@ export class Replacements {
     if (learners.length >= learnersMax) {
       throw new MemberError('too-many-learners', { detail: 'promote or remove a learner, or raise --max-learners' });
     }
+    // The lost member is removed first, so what it ran does not matter.
+    const etcd = possibleEtcds35?.().find(({ id }) => id !== lost.id);
+    if (etcd === undefined) return learnersMax;
+    if (learners.length === 0) return 1;
+    const detail = `${labelOf(etcd)} may run etcd 3.5, which allows only one learner: start it with Quorate, or promote or remove a learner`;
+    throw new MemberError('too-many-learners', { detail });
   }
 
   #requireLost(lost: ClusterMember): void {

@@ -12,6 +12,7 @@ assert.ok(scenario && (kind === 'quorate' || kind === 'etcd'));
 const world = new World(kind, scenario.setup);
 const failed = await scenario
   .run(world)
+  .then(() => world.requireHeld())
   .then(() => world.verifyStops())
   .then(
     () => ({}),

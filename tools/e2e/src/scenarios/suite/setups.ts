@@ -8,6 +8,8 @@ export interface Setup {
   readonly label: string;
   /** Whether the parent of each data directory is a mount point. */
   readonly hasVolumes: boolean;
+  /** Whether the cluster has the version of etcd 3.5, and must keep it without being told. */
+  readonly isHeld?: boolean;
   /** `folder` is shared by all members. */
   flags(folder: string): { readonly ours: readonly string[]; readonly common: readonly string[] };
 }
@@ -31,3 +33,9 @@ export const kubeadm: Setup = {
     common: ['--feature-gates=InitialCorruptCheck=true'],
   }),
 };
+
+/** As after a switch from etcd 3.5, by default without any option of ours. */
+export function held(setup?: Setup): Setup {
+  const plain = { hasVolumes: false, flags: () => ({ ours: [], common: [] }) };
+  return { ...(setup ?? plain), label: 'while 3.5 is held', isHeld: true };
+}

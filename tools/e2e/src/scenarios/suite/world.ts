@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +10,7 @@ import { type MemberOptions, MemberProcess } from '../../process/member-process.
 import { bareEnvironment } from '../../programs/bare-environment.ts';
 import { inRepository } from '../../programs/repository.ts';
 import type { ServerKind } from '../../programs/server-program.ts';
-import { writes } from './gateway.ts';
+import { eventually, writes } from './gateway.ts';
 import { NameServer } from './name-server.ts';
 import type { Setup } from './setups.ts';
 import { StopDrills } from './stop-drills.ts';
@@ -19,6 +20,8 @@ export const ownAddress = '10.0.0.254';
 
 /** Makes file permissions count for root as for any other owner. */
 const withoutPrivileges = ['setpriv', '--bounding-set=-dac_override,-dac_read_search,-fowner', '--inh-caps=-all'];
+
+const holdVariable = 'ETCD_HOLD_CLUSTER_VERSION';
 
 /** Three of something. */
 type Three<T> = [T, T, T];
@@ -38,6 +41,7 @@ export class World {
   /** The flags that the setup gives to every member. */
   readonly #flags: readonly string[];
   #machines = 0;
+  #isFounded = false;
 
   constructor(kind: ServerKind, setup?: Setup) {
     this.kind = kind;
@@ -85,6 +89,7 @@ export class World {
     const member = await MemberProcess.prepare({ ...defaults, ...options, ...deployed, name });
     if (this.#setup?.hasVolumes) this.shell(`mkdir volume-${name}; mount --bind volume-${name} ${member.folder}`);
     member.startThrough(this.on(member));
+    if (this.#isHeld && !this.#isFounded) member.setEnvironment(holdVariable, 'true');
     this.#members.push(member);
     return member;
   }
@@ -98,7 +103,7 @@ export class World {
   async cluster(options: MemberOptions = {}): Promise<Three<MemberProcess>> {
     const members = await this.three(options);
     for (const member of members) member.start(members);
-    await writes(members);
+    await this.#founded(members);
     return members;
   }
 
@@ -106,8 +111,33 @@ export class World {
   async single(options: MemberOptions = {}): Promise<MemberProcess> {
     const member = await this.member(options);
     member.start([member]);
-    await writes([member]);
+    await this.#founded([member]);
     return member;
+  }
+
+  /** Only the founders of a held cluster are told to hold. Later starts must find that out from the data. */
+  async #founded(members: readonly MemberProcess[]): Promise<void> {
+    await writes(members);
+    if (!this.#isHeld) return;
+    await this.requireHeld();
+    this.#isFounded = true;
+    for (const member of members) member.setEnvironment(holdVariable, '');
+  }
+
+  get #isHeld(): boolean {
+    return this.#setup?.isHeld === true && this.kind === 'quorate';
+  }
+
+  /** Throws if the setup holds the cluster version, and a running member has another one or would let it rise. */
+  async requireHeld(): Promise<void> {
+    for (const member of this.#isHeld ? this.#members : []) {
+      await eventually(`the held version at ${member.name}`, async () => {
+        if (!member.isRunning) return;
+        const metrics = await (await fetch(`${member.endpoint}/metrics`, { signal: AbortSignal.timeout(5000) })).text();
+        assert.ok(metrics.includes('etcd_cluster_version{cluster_version="3.5"} 1'), 'the version is not 3.5');
+        assert.ok(metrics.includes('quorate_holds_cluster_version 1'), 'it does not hold the version');
+      });
+    }
   }
 
   /** The command that starts a program on a member's machine. */

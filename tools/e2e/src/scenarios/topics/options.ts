@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
 import type { MemberProcess } from '../../process/member-process.ts';
+import { doctor } from '../suite/doctor.ts';
 import { call, eventually, holds, listening, put, writes } from '../suite/gateway.ts';
 import type { Scenario } from '../suite/scenario.ts';
 import { chart } from '../suite/setups.ts';
@@ -149,6 +150,33 @@ export const options: readonly Scenario[] = [
       c.start(members, 'existing');
       await writes([a, c]);
       await holds([c], ['before']);
+    },
+  },
+  {
+    name: 'a member that was added three times on its old volume still replaces itself, and its old files are reported',
+    setup: chart,
+    isVariation: true,
+    isOnlyOurs: true,
+    async run(world) {
+      const members = await world.cluster();
+      const [a, , c] = members;
+      for (let round = 0; round < 3; round++) {
+        await change(world, a, 'remove', await idOf(c, a));
+        await c.stop();
+        await add(world, a, c);
+        c.start(members, 'existing');
+        await writes(members, 'before');
+      }
+      await kill(c);
+      world.shell(`printf damage | dd of=$(ls ${c.dataDir}/member/wal/*.wal) bs=1 seek=40 conv=notrunc`);
+      c.restart();
+      await writes(members);
+      await holds([c], ['before']);
+      await c.log.waitFor('member.damaged-4"],"bytes"', 60_000);
+      const report = /m3 keeps .* of files/;
+      assert.match(await doctor(world, [a]), report);
+      world.shell(`rm -r ${c.dataDir}/member.damaged-*`);
+      await eventually('end of the report', async () => assert.doesNotMatch(await doctor(world, [a]), report));
     },
   },
   { ...olderCopy("the learner's slot is taken", () => [], takeSlot), setup: chart, isVariation: true },
