@@ -119,8 +119,8 @@ export class World {
   async #founded(members: readonly MemberProcess[]): Promise<void> {
     await writes(members);
     if (!this.#isHeld) return;
-    await this.requireHeld();
     this.#isFounded = true;
+    await this.requireHeld();
     for (const member of members) member.setEnvironment(holdVariable, '');
   }
 
@@ -128,9 +128,9 @@ export class World {
     return this.#setup?.isHeld === true && this.kind === 'quorate';
   }
 
-  /** Throws if the setup holds the cluster version, and a running member has another one or would let it rise. */
+  /** Throws if a cluster was founded with a held version, and a running member has another one or would let it rise. */
   async requireHeld(): Promise<void> {
-    for (const member of this.#isHeld ? this.#members : []) {
+    for (const member of this.#isFounded ? this.#members : []) {
       await eventually(`the held version at ${member.name}`, async () => {
         if (!member.isRunning) return;
         const metrics = await (await fetch(`${member.endpoint}/metrics`, { signal: AbortSignal.timeout(5000) })).text();
