@@ -113,7 +113,9 @@ export class ClientSide {
     return {
       limitMs: log.level === 'debug' ? -1 : warnMs,
       report: (slow) => {
-        const level = slow.durationMs > warnMs ? 'warn' : 'debug';
+        // It waits for a check on purpose.
+        const isSlow = slow.durationMs > warnMs && slow.path !== '/quoratepb.Support/CheckStart';
+        const level = isSlow ? 'warn' : 'debug';
         if (level === 'warn') activity.addSlowCall(slow);
         const user = slow.call?.user;
         this.#logger[level]('request stats', { ...requestStats(slow), ...(user ? { user } : {}) });

@@ -1,3 +1,4 @@
+import type { Stats } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '@quorate/ports';
@@ -23,12 +24,13 @@ export class StartFiles {
   }
 
   /** Runs `work` in the turn of the path's file system. Rejects if that hangs, and then leaves no further work there. */
-  async at<Result>(path: string, work: () => Promise<Result>): Promise<Result> {
+  async at<Result>(path: string, work: (found: Stats | Error) => Promise<Result>): Promise<Result> {
     const hang = () => new Error(`the file system of ${path} does not respond`);
     if (hanging.has(path)) throw hang();
     const turn = inTurn(path, async () => {
-      await stat(path).then(({ dev }) => noteDevice(path, dev), String);
-      return work();
+      const found = await stat(path).catch((error: Error) => error);
+      if ('dev' in found) noteDevice(path, found.dev);
+      return work(found);
     }).finally(() => hanging.delete(path));
     const { promise: late, reject } = Promise.withResolvers<never>();
     const timer = this.#clock.setTimer(responseMsMax, () => {
@@ -51,7 +53,7 @@ export class StartFiles {
   ): Promise<Result | undefined> {
     const files = new Map<string, Buffer | Error>();
     for (const path of new Set(paths.filter((each) => each !== ''))) {
-      const contents = await this.at(path, () => contentsOf(path).catch((error: Error) => error));
+      const contents = await this.at(path, (found) => contentsOf(path, found).catch((error: Error) => error));
       if (contents === undefined) return undefined;
       files.set(path, contents);
     }
@@ -68,10 +70,10 @@ export class StartFiles {
   }
 }
 
-async function contentsOf(path: string): Promise<Buffer | undefined> {
+async function contentsOf(path: string, found: Stats | Error): Promise<Buffer | undefined> {
   const isHandedOver = /^\/(dev\/(stdin$|fd\/)|proc\/)/.test(path);
   if (isHandedOver) return undefined;
-  const found = await stat(path);
+  if (!('dev' in found)) throw found;
   if (found.isFIFO()) throw new Error(`${path} is a pipe, so a start would wait until something writes to it`);
   if (found.size > fileBytesMax) throw new Error(`${path} has more than ${fileBytesMax} bytes`);
   return found.isCharacterDevice() ? Buffer.alloc(0) : readFile(path);

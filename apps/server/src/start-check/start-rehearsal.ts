@@ -54,12 +54,12 @@ export class StartRehearsal {
     await step('certificates', this.#tls(config, 'client'));
     // With unusable files, the peers still need to know whether this member would reach them after their restart.
     const dialer = (await step('certificates', this.#tls(config, 'peer'))) ?? tls.peerDialer?.peerOptions();
+    const peers = checkPeers(transport, { tls: dialer, localAddress: peerLocalAddress(config, silentLogger) });
     await step('keys', this.#keys(config));
     if (!isInMemory) await step('directories', this.#directories());
     if (!isInMemory) await step('files', this.#dataAndLogs(config));
     await step('addresses', this.#addresses(config));
-    const dialing = { tls: dialer, localAddress: peerLocalAddress(config, silentLogger) };
-    return [...problems, ...(await checkPeers(transport, dialing))];
+    return [...problems, ...(await peers)];
   }
 
   async #configuration(): Promise<ServerConfig | undefined> {
@@ -114,19 +114,19 @@ export class StartRehearsal {
       .catch(({ message }: Error) => Promise.reject(new Error(`--backup-key-file cannot be used: ${message}`)));
   }
 
-  /** Those that the member writes to while it runs. */
+  /** Those in which the running member creates snapshots and segments. */
   async #directories(): Promise<void> {
     const { dataDir, walDir } = this.#running.config;
-    for (const path of [`${dataDir}/member/snap`, walDir, `${dataDir}/member`]) {
+    for (const path of [`${dataDir}/member/snap`, walDir]) {
       await this.#files.at(path, () => requireWritable(path));
     }
   }
 
   async #dataAndLogs({ dataDir, walDir, log, auditLog }: ServerConfig): Promise<void> {
-    const snapDir = `${dataDir}/member/snap`;
+    const [memberDir, snapDir] = [`${dataDir}/member`, `${dataDir}/member/snap`];
     await this.#files.at(walDir, () => requireFiles(walDir, '.wal'));
     await this.#files.at(snapDir, () => requireFiles(snapDir, 'db'));
-    await this.#files.at(dataDir, () => requireWritable(dataDir));
+    await this.#files.at(memberDir, () => requireWritable(memberDir));
     const outputs = [...log.outputs.filter((name) => name !== 'stderr' && name !== 'stdout'), auditLog?.path ?? []];
     for (const path of outputs.flat()) await this.#files.at(path, () => requireAppendable(path));
   }

@@ -165,5 +165,8 @@ it('the answer for all members names the reasons', async () => {
   expect(await textFor({}, {}, problem('keys'))).toBe(
     'Only m1 or m2 can be stopped now: m3 would not return after a restart.',
   );
+  expect(await textFor({}, {}, etcd)).toMatch(
+    /^Any one member .* Whether m3 would start again could be checked only from outside/,
+  );
   expect(await textFor({})).toBe('No member can be stopped without an outage: writes need the only voter.');
 });

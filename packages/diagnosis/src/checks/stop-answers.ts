@@ -92,7 +92,12 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
   });
   const stuck = answers.flatMap(({ member, canReturn }) => (canReturn === false ? [member] : []));
   const reasons = [reasonsWithout(), stuck.length > 0 ? `${namesOf(stuck)} would not return after a restart` : ''];
-  return { answers, text: summaryOf(answers, reasons.filter((reason) => reason !== '').join('; ')) };
+  const summary = summaryOf(answers, reasons.filter((reason) => reason !== '').join('; '));
+  const unchecked = answers.flatMap(({ member, canStop }) =>
+    canStop && member.start?.basis === 'outside' ? [member] : [],
+  );
+  const caveat = ` Whether ${namesOf(unchecked)} would start again could be checked only from outside.`;
+  return { answers, text: unchecked.length > 0 ? summary + caveat : summary };
 }
 
 /** The answer for a member without which the others go on serving. */

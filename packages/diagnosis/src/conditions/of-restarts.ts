@@ -11,7 +11,7 @@ export const ofRestarts = {
       configuration: 'Correct the configuration file before you stop the member.',
       certificates:
         'Give it a valid certificate for its own addresses, with the key that belongs to it and the CA of the others. Members reload the files without a restart.',
-      keys: 'Put the key file back, and let the user that runs the member read it.',
+      keys: 'Put the key file back or repair its file system, and let the user that runs the member read it.',
       directories:
         'It also exits at its next snapshot, so stop no other member. Give the directory back to the user that runs it (chown -R), or make its disk writable.',
       files:

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { generateKeyPairSync } from 'node:crypto';
-import { renameSync } from 'node:fs';
+import { mkdirSync, renameSync } from 'node:fs';
 import { createCertificate } from '@quorate/certificates';
 import type { MemberProcess } from '../../process/member-process.ts';
 import { TlsFiles } from '../../process/tls-files.ts';
@@ -8,6 +8,7 @@ import { call, writes } from '../suite/gateway.ts';
 import type { World } from '../suite/world.ts';
 import { type Fault, leaderFirst } from './fault.ts';
 import type { Signals } from './signals.ts';
+import { needsSteeredDisk, steeredDisk } from './steered-disk.ts';
 
 type Members = readonly [MemberProcess, MemberProcess, MemberProcess];
 
@@ -53,6 +54,12 @@ class PeerFiles {
   renew(member: MemberProcess): void {
     this.write(member, { ...this.issue(member), 'trusted-ca': this.#authority.certificate });
   }
+}
+
+/** Writes a key to a file, and returns the value of `--auth-token` for it. */
+function jwtWithKey(world: World, name: string): string {
+  const key = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
+  return `jwt,sign-method=EdDSA,priv-key=${world.file(name, key)}`;
 }
 
 /** `doctor` comes first, because it has the members check at once. */
@@ -157,9 +164,7 @@ export const ofRestarts: readonly Fault[] = [
     async run(world, signals) {
       const members = await world.three();
       const [a, b, c] = members;
-      const { privateKey } = generateKeyPairSync('ed25519');
-      const key = world.file('token.key', privateKey.export({ type: 'pkcs8', format: 'pem' }));
-      const authToken = `jwt,sign-method=EdDSA,priv-key=${key}`;
+      const authToken = jwtWithKey(world, 'token.key');
       const configure = (changes: object = {}) => {
         const urls = {
           'listen-client-urls': c.endpoint,
@@ -194,6 +199,27 @@ export const ofRestarts: readonly Fault[] = [
       await signals.fired();
       configure();
       await expectCured(signals, c);
+    },
+  },
+  {
+    condition: 'cannot-restart',
+    name: 'the file system with the token key hangs',
+    alerts: ['QuorateCannotRestart'],
+    needs: needsSteeredDisk,
+    async run(world, signals) {
+      // This disk hangs only below a folder of that name.
+      const folder = `${world.folder}/keys`;
+      mkdirSync(folder);
+      const disk = steeredDisk(world, { name: 'keys', folder });
+      mkdirSync(`${folder}/segments`);
+      const members = await signals.watch(
+        await world.cluster({ flags: [`--auth-token=${jwtWithKey(world, 'keys/segments/key')}`] }),
+      );
+      disk.set('hang', true);
+      await expectRed(signals, /m1 could not start again: the file system of .*key does not respond/, ...members);
+      await writes(members);
+      disk.set('hang', false);
+      await signals.well();
     },
   },
   {

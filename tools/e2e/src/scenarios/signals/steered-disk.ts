@@ -8,12 +8,12 @@ export const needsSteeredDisk = 'exec 3<>/dev/fuse && command -v cc && test -f /
 
 /** A real file system whose syncs can hang or be slow, and whose reads can be slow. */
 export interface SteeredDisk {
-  set(habit: 'stall' | 'slow', isOn: boolean): void;
+  set(habit: 'stall' | 'slow' | 'hang', isOn: boolean): void;
   delayReads(ms: number): void;
 }
 
 /** Mounts such a disk on the folder of a member that has not started. */
-export function steeredDisk(world: World, { name, folder }: MemberProcess): SteeredDisk {
+export function steeredDisk(world: World, { name, folder }: Pick<MemberProcess, 'name' | 'folder'>): SteeredDisk {
   const backing = `${world.folder}/disk-${name}`;
   mkdirSync(backing);
   const source = inRepository('tools/e2e/src/backup-fuse/network-folder.c');
