@@ -110,7 +110,7 @@ const innerLayers = {
     'logging|identity|auth|tracing|upstream|activity|usage',
     'tls|audit|backup|terminal',
     'process|discovery|repair|replacement',
-    'api|metrics|profiling|sub-command',
+    'api|metrics|profiling|start-check|sub-command',
     'compose',
     'embed|grpc-proxy|tcp-gateway',
     'local-cluster',

@@ -2,7 +2,7 @@ import { AuthError, type Caller, type SignedTokens } from '@quorate/auth';
 import { parseGoDuration } from '@quorate/go-duration';
 import { startupFiles } from '@quorate/node-ports/internal/blocking';
 import { type Logger, RepeatedWarning } from '@quorate/ports';
-import type { ReadFile } from '../tls/tls-material.ts';
+import type { ReadFile } from '../config/read-config.ts';
 import { signToken, verifyToken } from './json-web-token.ts';
 import { isSigningMethod, type JwtKeys, jwtKeys, keyProblem } from './jwt-keys.ts';
 

@@ -1,8 +1,8 @@
 import { AuthError, type SignedTokens } from '@quorate/auth';
 import type { AuthOptions } from '@quorate/member';
 import { type Logger, splitList } from '@quorate/ports';
+import type { ReadFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
-import type { ReadFile } from '../tls/tls-material.ts';
 import { bcryptPasswords, hashesMax } from './bcrypt-passwords.ts';
 
 /** etcd's text for every invalid `--auth-token`; the log has the details. */

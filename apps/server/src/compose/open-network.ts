@@ -2,7 +2,7 @@ import { lookUpHost } from '@quorate/discovery/internal';
 import { announcedEntryKinds, type Member, type MemberState } from '@quorate/member';
 import type { Network, Services } from '@quorate/member/internal';
 import { HttpPeerTransport, PeerHttp } from '@quorate/peer';
-import type { Clock, Disk, Failpoints } from '@quorate/ports';
+import { type Clock, type Disk, type Failpoints, silentLogger } from '@quorate/ports';
 import { clusterVersionMin, etcdVersion, hexId } from '@quorate/protocol';
 import type { Sharing } from '@quorate/sharing';
 import { hasWal } from '@quorate/wal';
@@ -125,7 +125,14 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
       memory.checkKeys(state.store.keyCount);
       reportMember(config, services.member, transport, log);
       const running = { config, configFile: surroundings.configFile, isInMemory: memoryDisk !== undefined };
-      const rehearsal = new StartRehearsal({ ...running, tls, transport, membership: state.membership });
+      const localAddressOf = (planned: ServerConfig) => peerLocalAddress(planned, silentLogger);
+      const rehearsal = new StartRehearsal({
+        ...running,
+        localAddressOf,
+        tls,
+        transport,
+        membership: state.membership,
+      });
       const startCheck = new StartCheck(() => rehearsal.run(), clock, log.named('start-check/start-check.ts'));
       const parts = { clock, sharing, log, tls, tracing, transport, clients, memory, startCheck };
       closeServices = await offerServices(config, services, parts);

@@ -31,6 +31,9 @@ export type ProgramPlan =
   /** Log `failed to verify flags` with the reason, and exit with status 1. */
   | ({ readonly action: 'refuse'; readonly reason: string } & LogPlan);
 
+/** Returns the contents of a file, or throws the system's error. */
+export type ReadFile = (path: string) => Buffer;
+
 /** The configuration file that a member was started with. */
 export interface ConfigFile {
   readonly path: string;

@@ -2,8 +2,8 @@ import type { Stats } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '@quorate/ports';
-import { inTurn, noteDevice } from '../process/file-system-turns.ts';
-import type { ReadFile } from '../tls/tls-material.ts';
+import type { ReadFile } from '../config/read-config.ts';
+import { inTurn, noteDevice } from '../tls/file-system-turns.ts';
 
 /** A file system that has not responded within so many milliseconds hangs. */
 const responseMsMax = 3_000;
@@ -23,7 +23,7 @@ export class StartFiles {
     this.#clock = clock;
   }
 
-  /** Runs `work` in the turn of the path's file system. Rejects if that hangs, and then leaves no further work there. */
+  /** Runs `work` in the turn of the path's file system. Rejects if that hangs, and adds no work to it then. */
   async at<Result>(path: string, work: (found: Stats | Error) => Promise<Result>): Promise<Result> {
     const hang = () => new Error(`the file system of ${path} does not respond`);
     if (hanging.has(path)) throw hang();

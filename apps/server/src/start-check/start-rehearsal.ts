@@ -6,7 +6,6 @@ import type { MemberState } from '@quorate/member';
 import type { HttpPeerTransport } from '@quorate/peer';
 import { silentLogger, splitList } from '@quorate/ports';
 import { tokenSettings } from '../auth/token-settings.ts';
-import { peerLocalAddress } from '../compose/peer-local-address.ts';
 import { isSecure } from '../config/etcd-url.ts';
 import type { ConfigFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
@@ -28,6 +27,8 @@ export interface RunningMember {
   readonly tls: Pick<MemberTls, 'peerDialer' | 'peerListener'>;
   readonly transport: HttpPeerTransport;
   readonly membership: Pick<MemberState['membership'], 'get'>;
+  /** The address that connections to peers come from. */
+  localAddressOf(config: ServerConfig): string | undefined;
 }
 
 /** Goes through the steps of a start with the files and the network as they are now, and changes nothing. */
@@ -54,7 +55,7 @@ export class StartRehearsal {
     await step('certificates', this.#tls(config, 'client'));
     // With unusable files, the peers still need to know whether this member would reach them after their restart.
     const dialer = (await step('certificates', this.#tls(config, 'peer'))) ?? tls.peerDialer?.peerOptions();
-    const peers = checkPeers(transport, { tls: dialer, localAddress: peerLocalAddress(config, silentLogger) });
+    const peers = checkPeers(transport, { tls: dialer, localAddress: this.#running.localAddressOf(config) });
     await step('keys', this.#keys(config));
     if (!isInMemory) await step('directories', this.#directories());
     if (!isInMemory) await step('files', this.#dataAndLogs(config));

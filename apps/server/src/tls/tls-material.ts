@@ -13,6 +13,7 @@ import {
 } from '@quorate/certificates/internal';
 import { tlsFiles } from '@quorate/node-ports/internal/blocking';
 import { opensslCiphers } from '../config/cipher-suites.ts';
+import type { ReadFile } from '../config/read-config.ts';
 import type { TlsVersion } from '../config/server-config.ts';
 import { TlsSetupError } from '../config/tls-setup-error.ts';
 import type { KeyPairFiles } from './self-signed.ts';
@@ -51,9 +52,6 @@ export interface TlsMaterial {
     readonly revoked: RevokedSerials | undefined;
   };
 }
-
-/** Returns the contents of a file, or throws the system's error. */
-export type ReadFile = (path: string) => Buffer;
 
 const versions = { 'TLS1.2': 'TLSv1.2', 'TLS1.3': 'TLSv1.3' } as const;
 

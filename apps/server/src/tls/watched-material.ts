@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { tlsFiles } from '@quorate/node-ports/internal/blocking';
 import { hostTimerMsMax, type Logger } from '@quorate/ports';
-import { inTurn, noteDevice } from '../process/file-system-turns.ts';
+import { inTurn, noteDevice } from './file-system-turns.ts';
 import { needsRenewal } from './self-signed.ts';
 import { loadTlsMaterial, type TlsMaterial, type TlsSources } from './tls-material.ts';
 

@@ -26,8 +26,8 @@ export async function visibleCertificates(
 }
 
 /**
- * Why the other members would refuse the certificate at a peer URL. Undefined if nothing shows, also if the URL cannot be
- * reached from here. Who has signed it is not checked, because only the members know whom they trust.
+ * Why the other members would refuse the certificate at a peer URL. Undefined if nothing shows, also if the URL cannot
+ * be reached from here. Who has signed it is not checked, because only the members know whom they trust.
  */
 export async function certificateProblemAt(
   url: string,

@@ -129,8 +129,8 @@ export class Signals {
   }
 
   /**
-   * Expects these exit statuses of `doctor --can-stop`, which cannot tell for etcd's leader. Then each member that got a
-   * yes is stopped and started again, as soon as it gets one after the previous restart.
+   * Expects these exit statuses of `doctor --can-stop`, which cannot tell for etcd's leader. Then each member that got
+   * a yes is stopped and started again, as soon as it gets one after the previous restart.
    */
   async answers(statusOf: (member: MemberProcess) => number, asked = this.members): Promise<void> {
     const isYes = async (member: MemberProcess) => {
