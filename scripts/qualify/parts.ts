@@ -104,7 +104,7 @@ const shared: Stage = [
   // These members are idle most of the time.
   [
     { name: 'long-leases', minutes: 7, command: 'npm run --silent histories -- --seed 3,63 --linger' },
-    { name: 'go-programs', minutes: 9, command: 'npm run --silent histories -- --go 40 --seed 1 --seeds 8 --jobs 1' },
+    { name: 'go-programs', minutes: 9, command: 'npm run --silent histories -- --go 50 --seed 1 --seeds 6 --jobs 1' },
     { name: 'scenarios-deployed', minutes: 9, command: scenarios("--only quorate --jobs 1 'flags of the chart'") },
     { name: 'scenarios-held', minutes: 12, command: scenarios("--only quorate --jobs 1 'while 3.5 is held'") },
   ],

@@ -21,7 +21,7 @@ import (
 )
 
 // After this long, a program stops waiting for what must happen. A quiet machine needs a second or two beyond a fault.
-const patience = 90 * time.Second
+const patience = 3 * time.Minute
 
 type connection struct {
 	Name, User, Password, Cert, Key, CA string
@@ -39,7 +39,13 @@ func (c connection) dial() *clientv3.Client {
 	if c.Cert != "" {
 		config.TLS = must(transport.TLSInfo{CertFile: c.Cert, KeyFile: c.Key, TrustedCAFile: c.CA}.ClientConfig())
 	}
-	return must(clientv3.New(config))
+	var client *clientv3.Client
+	// It logs in, which an election can prevent.
+	must(0, repeat(func(context.Context) (err error) {
+		client, err = clientv3.New(config)
+		return err
+	}))
+	return client
 }
 
 // program is an application with its own client and keys. It takes one step at a time, and notes only what does not

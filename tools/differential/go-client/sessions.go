@@ -11,7 +11,7 @@ import (
 )
 
 // Seconds. A session is renewed after a third of that, so the rest outlasts a program's patience.
-const sessionTTL = 150
+const sessionTTL = 300
 
 type session = concurrency.Session
 

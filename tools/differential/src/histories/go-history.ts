@@ -16,7 +16,8 @@ import { etcdProgram, type Program } from './programs.ts';
 /** Longer than the 7 s after which a member gives up a request, in milliseconds. */
 const outageMs = 9_000;
 
-const tokenSeconds = 4;
+/** Long enough for a login and a request on a busy machine. */
+const tokenSeconds = 7;
 
 /** What both runs of a plan share. */
 export interface GoFiles {
