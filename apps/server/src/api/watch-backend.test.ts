@@ -54,6 +54,7 @@ function open(isEnabled = true) {
   const told: unknown[] = [];
   const call = {
     user: 'u',
+    method: { method: 'Watch' },
     peer: {},
     fail: (error: unknown) => told.push(toEtcdError(error).code),
   } as unknown as StreamCall;

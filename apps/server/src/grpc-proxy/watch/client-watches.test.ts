@@ -1,4 +1,6 @@
-import { StatusCode, type StreamCall, type WatchSink } from '@quorate/grpc-server';
+import { RpcError, StatusCode, type StreamCall, type WatchSink } from '@quorate/grpc-server';
+import { NoAnswerError } from '@quorate/grpc-server/internal';
+import { ResponseHeader, TxnResponse } from '@quorate/protocol';
 import { expect, it, vi } from 'vitest';
 import { ClusterView } from '../cluster-view.ts';
 import { FakeMember } from '../testdata/fake-member.ts';
@@ -90,5 +92,25 @@ it('an event costs each watcher the same, also if their client keeps pausing', a
   expect(served).toEqual(ids);
   expect(resume.mock.calls.length).toBeLessThan(ids.length);
   source.close();
+  hub.close();
+});
+
+it.each([
+  ['waits if a member is lost', new NoAnswerError('the connection was lost', true), false],
+  ['waits if a member times out', new RpcError(StatusCode.Unavailable, 'etcdserver: request timed out'), false],
+  ['ends its stream if no member is left', new RpcError(StatusCode.Unavailable, 'no member can be reached'), true],
+])('a creation %s', async (_, error, ends) => {
+  const errors = [error];
+  const response = TxnResponse.encode(TxnResponse.create({ header: ResponseHeader.create({ revision: 7 }) }));
+  const unary = async () => (errors.length > 0 ? Promise.reject(errors.pop()) : response);
+  const hub = new SharedWatches(Object.assign(new FakeMember().upstream, { unary }), new ClusterView(), undefined);
+  const call = {
+    header() {},
+    remainingMs() {},
+    ended: false,
+    fail: (): unknown => Object.assign(call, { ended: true }),
+  };
+  const stream = call as unknown as StreamCall;
+  expect([await clientWatches(hub, stream).permit?.(range, stream), call.ended]).toEqual([ends ? 0 : 7, ends]);
   hub.close();
 });

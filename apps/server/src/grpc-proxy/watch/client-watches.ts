@@ -1,4 +1,4 @@
-import { codeOfReason, wantsToken } from '@quorate/client-core';
+import { backoffMs, codeOfReason, pause, wantsToken } from '@quorate/client-core';
 import {
   type Call,
   isRpcError,
@@ -10,6 +10,7 @@ import {
   type WatchSink,
   type WatchSource,
 } from '@quorate/grpc-server';
+import { NoAnswerError } from '@quorate/grpc-server/internal';
 import type { HeaderField } from '@quorate/http2';
 import { Compare, CompareResult, CompareTarget, RangeRequest, RequestOp, services } from '@quorate/protocol';
 import { callerOf, headersOf, meaningOf } from '../../upstream/upstream.ts';
@@ -54,16 +55,25 @@ async function permit(
     compare: [never],
     success: [RequestOp.create({ request: { case: 'requestRange', value: read } })],
   });
-  try {
-    const response = await hub.upstream.unary(Txn, Txn.request.encode(request), callerOf(call));
-    hub.view.learn(response);
-    return headerOf(response)?.revision ?? 0;
-  } catch (error) {
-    if (!isRpcError(error) || concernsCaller(error)) throw error;
-    // As if the member had failed: the client reopens its stream and continues where it was.
-    call.fail(error);
-    return 0;
+  for (let failures = 1; ; failures++) {
+    try {
+      const response = await hub.upstream.unary(Txn, Txn.request.encode(request), callerOf(call));
+      hub.view.learn(response);
+      return headerOf(response)?.revision ?? 0;
+    } catch (error) {
+      if (!isRpcError(error) || concernsCaller(error)) throw error;
+      // As if the member had failed: the client reopens its stream and continues where it was.
+      if (!isWorthWaiting(error)) call.fail(error);
+    }
+    const { clock, random } = hub.upstream.runtime;
+    if (!call.ended) await pause(backoffMs(failures, random), call.signal, clock);
+    if (call.ended) return 0;
   }
+}
+
+/** A member or the quorum is lost. A client that opens its stream again may then fail to log in, and lose all watches. */
+function isWorthWaiting(error: RpcError): boolean {
+  return error instanceof NoAnswerError || meaningOf(error).startsWith('request-timed-out');
 }
 
 /** Whether a refusal is caused by the caller and not by the member. */
