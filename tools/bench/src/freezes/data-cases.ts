@@ -82,7 +82,7 @@ async function fill(leader: Connection, keys: number, lease: bigint) {
       await leader.call(Txn, { success });
     }
   };
-  await Promise.all([write(), write()]);
+  await Promise.all(Array.from({ length: 8 }, write));
   return counts;
 }
 

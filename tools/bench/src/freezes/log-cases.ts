@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { closeSync, copyFileSync, openSync, readdirSync, writeFileSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { services } from '@quorate/protocol';
 import { LoadError } from '../load/load-result.ts';
@@ -17,12 +17,11 @@ const pauseMs = 8_000;
 const compressionMsMax = 300_000;
 
 /** The cases that depend on where logs go, each on a cluster of its own. */
-export async function runLogCases({ program, directory, report }: Setting): Promise<void> {
+export async function runLogCases({ program, report }: Setting): Promise<void> {
   {
-    // The cluster's start does not fill it yet.
-    writeFileSync(`${directory}/audit`, randomBytes(logBytes / 2 - 100_000).toString('hex'));
+    const log = nearlyFullLog();
     await using cluster = await ProbedCluster.start(program, ({ folder }) => {
-      copyFileSync(`${directory}/audit`, `${folder}/audit`);
+      writeFileSync(`${folder}/audit`, log, { flush: true });
       return ['--audit-log=audit', '--log-rotation-config-json={"compress":true}'];
     });
     const isDone = () => cluster.members.every(({ folder }) => readdirSync(folder).some((name) => /\.gz$/.test(name)));
@@ -46,6 +45,15 @@ export async function runLogCases({ program, directory, report }: Setting): Prom
     const overflow = async () => void (await Promise.all([causeLines(cluster), sleep(pauseMs)]));
     report(`the reader of ${output} pauses`, await cluster.measure(overflow));
   }
+}
+
+/** Leaves room for the lines of a cluster's start. */
+function nearlyFullLog(): Buffer {
+  const line = () => {
+    const key = `/registry/pods/default/${randomBytes(8).toString('hex')}`;
+    return `${JSON.stringify({ ts: new Date(), user: 'api', from: '10.0.0.1:41730', request: 'KV.Txn', key })}\n`;
+  };
+  return Buffer.alloc(logBytes - 200_000, Array.from({ length: 10_000 }, line).join(''));
 }
 
 /** Makes each member log 300 KB, which is more than a pipe holds. */

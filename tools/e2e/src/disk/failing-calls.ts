@@ -47,4 +47,5 @@ wrap(callbacks, 'read', (_words, code) => {
 });
 wrap(callbacks, 'ftruncate', isReadOnly);
 wrap(callbacks, 'open', ([, flags], code) => code === 'EROFS' && flags !== fs.constants.O_RDONLY);
-for (const name of ['mkdir', 'rename', 'unlink']) wrap(promises, name, isReadOnly);
+wrap(callbacks, 'rename', isReadOnly);
+for (const name of ['mkdir', 'unlink']) wrap(promises, name, isReadOnly);
