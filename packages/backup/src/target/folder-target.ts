@@ -13,7 +13,7 @@ const seenNamesMax = 20_000;
 
 /**
  * A folder, perhaps on another machine's disk. Works on one file at a time: operations on a mount that does not respond
- * never return, and each occupies one of the few threads that also write the member's log.
+ * never return, and each occupies one of the few threads that also write the member's database.
  */
 export class FolderTarget implements BackupTarget {
   readonly url: string;

@@ -182,7 +182,7 @@ export class PageReader {
     const readRest = async () => {
       for (const item of rest) await read(item);
     };
-    // On a slow disk, many reads would keep the log waiting for a thread.
+    // On a slow disk, many reads would keep commits and the reads of clients waiting for a thread.
     const readers = Math.min(items.length, this.#file?.isSlow ? 1 : readsMax);
     const results = await Promise.allSettled(Array.from({ length: readers }, readRest));
     for (const result of results) if (result.status === 'rejected') throw result.reason;

@@ -69,7 +69,7 @@ export function compress(bytes: Uint8Array): Uint8Array | Promise<Uint8Array> {
 const gunzipLater: (bytes: Uint8Array, options: object) => Promise<Uint8Array> = promisify(gunzip);
 const gzipLater: (bytes: Uint8Array, options: object) => Promise<Uint8Array> = promisify(gzip);
 
-/** One job at a time in the whole process, because logs and databases need its other threads for disk access. */
+/** One job at a time in the whole process, because databases need its other threads for disk access. */
 const otherThread = new Gate({ sizeMax: 1 });
 
 function statedSize(bytes: Uint8Array): number {
