@@ -2,7 +2,7 @@ import type { LeaseBackend } from '@quorate/grpc-server';
 import { LeaseGrantResponse, LeaseTimeToLiveResponse, ResponseHeader, services } from '@quorate/protocol';
 import type { Slices } from '@quorate/sharing';
 import type { Activity } from '../activity/activity.ts';
-import { requireReadable } from './authorize.ts';
+import { isAdministrator, requireReadable } from './authorize.ts';
 import type { Pipeline } from './pipeline.ts';
 
 const { LeaseGrant, LeaseRevoke, LeaseKeepAlive, LeaseTimeToLive, LeaseLeases } = services['etcdserverpb.Lease'];
@@ -53,12 +53,14 @@ export function createLeaseBackend(pipeline: Pipeline, activity?: Activity): Lea
     leases: (call) => leases({}, call),
     timeToLive: pipeline.operation(LeaseTimeToLive, async ({ request: { id, keys }, caller, call }) => {
       const rules = member.state.auth.revision;
-      const { revision, lease } = await member.leases.timeToLive(id, keys, () => call.cancelled);
+      const seesAll = keys && isAdministrator(member, caller);
+      const { revision, lease } = await member.leases.timeToLive(id, keys, () => call.cancelled, seesAll);
       const header = ResponseHeader.create({ revision });
       if (!lease) return LeaseTimeToLiveResponse.create({ header, id, ttl: -1 });
       // The leader's answer may include keys that this member does not have yet. Under new rules, the pipeline asks again.
       if (keys && rules === member.state.auth.revision) await requireReadable(member, caller, lease.keys);
-      return { header, id, ttl: lease.remainingTtl, grantedTtl: lease.grantedTtl, keys: [...lease.keys] };
+      const { remainingTtl: ttl, grantedTtl, encodedKeys } = lease;
+      return { header, id, ttl, grantedTtl, keys: [...lease.keys], ...(encodedKeys && { encodedKeys }) };
     }),
   };
 }

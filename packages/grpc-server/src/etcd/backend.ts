@@ -120,8 +120,11 @@ export interface LeaseBackend {
    * stream.
    */
   renew(id: bigint, call: Call): Promise<number>;
-  /** TTL is -1 if the lease does not exist. */
-  timeToLive(request: LeaseTimeToLiveRequest, call: Call): Promise<LeaseTimeToLiveResponse>;
+  /** TTL is -1 if the lease does not exist. In place of `keys`, it may return the encoded parts of that field. */
+  timeToLive(
+    request: LeaseTimeToLiveRequest,
+    call: Call,
+  ): Promise<LeaseTimeToLiveResponse & { readonly encodedKeys?: readonly Uint8Array[] }>;
   leases(call: Call): Promise<LeaseLeasesResponse>;
 }
 

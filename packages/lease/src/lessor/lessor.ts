@@ -1,5 +1,6 @@
 import type { Backend, LeaseKeeper } from '@quorate/mvcc-store';
 import { type Clock, exponentialBounds, type Failpoints, Histogram, knob } from '@quorate/ports';
+import { fieldTag, LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { type Account, allAtOnce, Sharing, type Slices } from '@quorate/sharing';
 import { LeaseError } from '../lease-error.ts';
 import { Checkpoints } from './checkpoints.ts';
@@ -20,6 +21,7 @@ const ttlBounds = exponentialBounds(1, 2, 24);
 const unspreadLeases = knob('unspreadLeases', 1_000, 2);
 /** What an item of an unfinished list takes in memory, roughly. */
 const itemBytes = 100;
+const keysTag = fieldTag(LeaseTimeToLiveResponse, 'keys');
 
 /**
  * Manages leases, their keys and their expiry. Every member stores all leases, but they expire only on the primary (the
@@ -227,6 +229,16 @@ export class Lessor implements LeaseKeeper {
   }
 
   /**
+   * Like `keysOf`, but as the consecutive parts of the field `keys` of a `LeaseTimeToLiveResponse`, which needs no
+   * object for each key.
+   *
+   * @internal
+   */
+  encodedKeysOf(id: bigint, isAbandoned = () => false): Promise<Uint8Array[]> {
+    return this.#list(this.keyCount(id) ?? 0, this.#mapKeys(id, encodingOf), isAbandoned, undefined);
+  }
+
+  /**
    * Whether a lease has expired on this primary and is waiting to be revoked. False if it has been given more time
    * since, as at the start of a new term.
    */
@@ -351,10 +363,12 @@ export class Lessor implements LeaseKeeper {
 
   *#mapKeys<Key>(id: bigint, map: (chunk: KeyChunk) => readonly Key[]): Generator<void, Key[]> {
     const keys: Key[] = [];
-    let pausedAt = 0;
+    let count = 0;
     for (const chunk of this.#leases.get(id)?.keys?.snapshot() ?? []) {
-      if (keys.push(...map(chunk)) - pausedAt < leaseSliceItems.max) continue;
-      pausedAt = keys.length;
+      keys.push(...map(chunk));
+      count += chunk.length;
+      if (count < leaseSliceItems.max) continue;
+      count = 0;
       yield;
     }
     return keys;
@@ -396,4 +410,25 @@ function bytesOf(chunk: KeyChunk): Uint8Array[] {
     end += length;
     return bytes.subarray(end - length, end);
   });
+}
+
+function encodingOf(chunk: KeyChunk): [Uint8Array] {
+  let text = '';
+  let prefix = '';
+  let prefixedLength = -1;
+  for (const key of chunk) {
+    // Neighbours often have the same length.
+    if (key.length !== prefixedLength) prefix = prefixOf(key.length);
+    prefixedLength = key.length;
+    text += prefix + key;
+  }
+  return [Buffer.from(text, 'latin1')];
+}
+
+/** The field's tag, and a length as a varint. */
+function prefixOf(length: number): string {
+  let prefix = String.fromCharCode(keysTag);
+  let rest = length;
+  for (; rest > 127; rest >>>= 7) prefix += String.fromCharCode((rest & 127) | 128);
+  return prefix + String.fromCharCode(rest);
 }

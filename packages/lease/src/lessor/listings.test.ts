@@ -1,3 +1,4 @@
+import { LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { openLessor } from '../testdata/test-lessor.ts';
 
@@ -40,6 +41,15 @@ it('keys are listed in order', async () => {
   await clock.runTurns();
   const keys = (await listing).map((key) => Buffer.from(key).toString());
   expect(keys).toEqual(keys.toSorted());
+});
+
+it('encoded keys of any length and bytes are read back as they are', async () => {
+  const { lessor } = openLessor();
+  lessor.grant(1n, 60);
+  for (const length of [1, 2, 127, 128, 129, 16_384]) lessor.attach(1n, '\u00ff'.repeat(length));
+  lessor.attach(1n, '\0');
+  const { keys } = LeaseTimeToLiveResponse.decode(Buffer.concat(await lessor.encodedKeysOf(1n)));
+  expect(keys.map((key) => Buffer.from(key).toString('latin1'))).toEqual([...(lessor.lookup(1n)?.keys ?? [])]);
 });
 
 it('a list that nobody waits for takes no time', async () => {

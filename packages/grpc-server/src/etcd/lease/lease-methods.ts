@@ -27,6 +27,7 @@ export function leaseMethods(backend: EtcdBackend, { turns }: Sharing): AnyMetho
     ),
     unaryEncoded(lease.LeaseTimeToLive, async (request, _raw, call) => {
       const response = fillHeader(member, await backend.lease.timeToLive(request, call));
+      if (response.encodedKeys) return [LeaseTimeToLiveResponse.encode(response), ...response.encodedKeys];
       if (!request.keys) return LeaseTimeToLiveResponse.encode(response);
       return turns.run(accountOf(call), encodeLongList(LeaseTimeToLiveResponse, response, 'keys'));
     }),

@@ -168,9 +168,9 @@ export class LeaseRequests {
    * Gets the remaining time of a lease from the leader. The keys are incomplete once `isAbandoned` returns true. With
    * keys, it resolves only when this member knows the users and roles that the leader knew.
    */
-  async timeToLive(id: bigint, withKeys: boolean, isAbandoned = () => false): Promise<LeaseAnswer> {
+  async timeToLive(id: bigint, withKeys: boolean, isAbandoned = () => false, mayEncode = false): Promise<LeaseAnswer> {
     return this.#atLeader(
-      () => this.#lookUp(id, withKeys, 'beforeLookupWhenLeaseTimeToLive', isAbandoned),
+      () => this.#lookUp(id, withKeys, 'beforeLookupWhenLeaseTimeToLive', { isAbandoned, mayEncode }),
       (deadlineMs) => this.#askLeader(id, withKeys, deadlineMs),
     );
   }
@@ -195,15 +195,14 @@ export class LeaseRequests {
 
   /** Like `timeToLive`, but on this member, which must be the leader. Used for requests forwarded by other members. */
   async timeToLiveHere(id: bigint, withKeys: boolean, asker?: Asker): Promise<LeaseAnswer> {
-    return this.#lookUp(id, withKeys, 'beforeLookupWhenForwardLeaseTimeToLive', undefined, asker);
+    return this.#lookUp(id, withKeys, 'beforeLookupWhenForwardLeaseTimeToLive', { asker });
   }
 
   async #lookUp(
     id: bigint,
     withKeys: boolean,
     point: FailpointName,
-    isAbandoned?: () => boolean,
-    asker?: Asker,
+    { isAbandoned, mayEncode, asker }: { isAbandoned?: () => boolean; mayEncode?: boolean; asker?: Asker | undefined },
   ): Promise<LeaseAnswer> {
     const { lessor, barrier, failpoints } = this.#options;
     await barrier(asker);
@@ -213,6 +212,10 @@ export class LeaseRequests {
     const revision = this.#options.revision();
     if (!info) return { revision, lease: undefined };
     const { grantedTtl, remainingTtl } = info;
+    if (withKeys && mayEncode) {
+      const encodedKeys = await lessor.encodedKeysOf(id, isAbandoned);
+      return { revision, lease: { grantedTtl, remainingTtl, keys: [], encodedKeys } };
+    }
     const keys = withKeys ? await lessor.keysOf(id, isAbandoned) : [];
     return { revision, lease: { grantedTtl, remainingTtl, keys, authRevision: this.#options.authRevision() } };
   }

@@ -43,6 +43,8 @@ export interface LeaseTimeToLive {
   readonly grantedTtl: number;
   readonly remainingTtl: number;
   readonly keys: readonly Uint8Array[];
+  /** In place of `keys`, if the caller allows it: the parts of that field of a `LeaseTimeToLiveResponse`. */
+  readonly encodedKeys?: readonly Uint8Array[];
   /** The revision of the leader's users and roles, if authentication is on and the leader tells it. */
   readonly authRevision?: number;
 }
