@@ -90,6 +90,20 @@ it('a member, its snapshot and etcd give the same counts, and a user sees only r
   expect(await run(ours, 'usage')).toMatchObject({ code: 1, stdout: '' });
 }, 120_000);
 
+it('counts a large etcd in a snapshot, unless that shows keys which the user does not see', async () => {
+  await using etcd = await MemberProcess.single({ kind: 'etcd', flags: ['--bcrypt-cost=4', '--unsafe-no-fsync'] });
+  await using proxy = await startProxy('grpc-proxy', [`--endpoints=${etcd.endpoint}`, '--namespace=jobs/']);
+  await using client = new EtcdClient({ endpoints: etcd.endpoint, callTimeoutMs: 60_000 });
+  for (let count = 0; count < 70; count++) await client.kv.put(`blobs/${count % 2}`, Buffer.alloc(1_000_000));
+  await client.kv.put('jobs/own/state', 'x');
+  expect(await counts(etcd)).toMatchObject({ total: { keys: 3, versions: 71 } });
+  expect(await counts(etcd, 'none/')).toMatchObject({ revision: 72 });
+  expect(await (await fetch(`${etcd.endpoint}/metrics`)).text()).toMatch(/^etcd_debugging_mvcc_events_total 0$/m);
+  expect(await counts(proxy)).toMatchObject({ total: { keys: 1, prefixes: [{ name: 'own/' }] } });
+  await addReader(etcd);
+  expect(await counts(etcd, '--user=ann:secret')).toMatchObject({ isPartial: true, total: { keys: 1 } });
+}, 120_000);
+
 const oldEtcd = findRealEtcd('etcd', '3.4');
 
 it.runIf('path' in oldEtcd)('gets all history from an etcd that reports progress too early', async () => {

@@ -6,6 +6,7 @@ import { IndexBuilder } from '@quorate/mvcc-store/internal';
 import { KeyValue } from '@quorate/protocol';
 import { allAtOnce } from '@quorate/sharing';
 import { usageOfIndex } from './usage-of-index.ts';
+import { usageOfSnapshot } from './usage-of-snapshot.ts';
 
 /** The first attempt finds the revision of the last compaction. Each further compaction ends another one. */
 const attemptsMax = 4;
@@ -14,10 +15,21 @@ const attemptsMax = 4;
 const pageSize = 500;
 
 /**
+ * A larger etcd is counted in a snapshot if possible. Its writes wait while it reads its history for a watch, and while
+ * it counts the keys beyond a page.
+ */
+const scannedBytesMax = 64 * 1024 ** 2;
+
+/**
  * Counts through etcd's API: reads the keys as they were at the last compaction, and watches all changes since. Only
  * keys and sizes are kept.
  */
 export const scanUsage: UsageCounters['scan'] = async (client, request, ranges, signal) => {
+  // Some versions of etcd tell their size only to administrators.
+  const status = await client.maintenance.status({ signal }).catch(() => undefined);
+  const { dbSize = 0, dbSizeInUse = 0, dbSizeQuota = 0 } = status ?? {};
+  const copied = dbSizeInUse > scannedBytesMax && (await usageOfSnapshot(client, request, dbSize, signal));
+  if (copied) return { ...copied, dbSize, dbSizeInUse, dbSizeQuota };
   let compactRevision = 0;
   for (let attempt = 1; ; attempt++) {
     const builder = new IndexBuilder();
@@ -25,9 +37,6 @@ export const scanUsage: UsageCounters['scan'] = async (client, request, ranges, 
       const { revision } = await client.kv.range(ranges[0] as KeyRange, { countOnly: true, signal });
       for (const range of ranges) await readRange(client, range, compactRevision, revision, builder, signal);
       const usage = usageOfIndex(allAtOnce(builder.build()), revision, request);
-      // Some versions of etcd tell their size only to administrators.
-      const status = await client.maintenance.status({ signal }).catch(() => undefined);
-      const { dbSize = 0, dbSizeInUse = 0, dbSizeQuota = 0 } = status ?? {};
       return { ...usage, compactRevision, dbSize, dbSizeInUse, dbSizeQuota };
     } catch (error) {
       if (!(error instanceof CompactedError) || attempt === attemptsMax) throw error;
