@@ -11,8 +11,9 @@ import { timeoutSignal, Upstream } from '../upstream/upstream.ts';
 const { Range } = services['etcdserverpb.KV'];
 const { Snapshot, Status } = services['etcdserverpb.Maintenance'];
 
-/** Time for each call but the snapshot, in milliseconds. */
+/** Time for each question before the data, and for one of the thousands of ranges, in milliseconds. */
 const timeoutMs = 5_000;
+const rangeMsMax = 30_000;
 
 /** A snapshot of which nothing arrives for this many milliseconds is given up. */
 const silenceMsMax = 60_000;
@@ -47,7 +48,7 @@ export async function* etcdSnapshot(
 /** Reads ranges from the member with these peer URLs. */
 export async function openKeys(urls: readonly string[], clusterId: bigint, dialing: Dialing) {
   const { upstream } = await connect(urls, clusterId, dialing, sectionBytesMax);
-  const read: ReadRange = (request) => upstream.ask(Range, request, { headers: [], signal: timeoutSignal(timeoutMs) });
+  const read: ReadRange = (request) => upstream.ask(Range, request, { headers: [], signal: timeoutSignal(rangeMsMax) });
   return { read, close: () => upstream.close() };
 }
 

@@ -3,6 +3,7 @@ import { limits, type Sharing } from '@quorate/sharing';
 import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, urlsOf, viewOf } from '../boot/join/bootstrap.ts';
 import type { Joiner, MemberBootstrap } from '../boot/join/joiner.ts';
+import { RunsEtcdError } from '../boot/repair/choose-donors.ts';
 import type { RepairOptions } from '../boot/repair/repair-options.ts';
 import type { MemberEnd } from '../replica/lifecycle.ts';
 import type { MemberOptions } from '../replica/member-options.ts';
@@ -144,7 +145,7 @@ function repairOptions({ settings, machine, network: { peers }, cause }: Start):
       const timeoutMs = hashMsMax(Math.min(settings.quotaBytes, databaseBytesMax), patientHashMs);
       const ask = async () => {
         await peers.view(urls, answerMsMax);
-        if (await peers.etcd?.runsEtcd(urls, answerMsMax)) return undefined;
+        if (await peers.etcd?.runsEtcd(urls, answerMsMax)) throw new RunsEtcdError();
         return peers.hashOf(urls, request, revision, timeoutMs);
       };
       return unlessAborted(ask(), signal);

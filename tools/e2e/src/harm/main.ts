@@ -72,13 +72,17 @@ async function main(): Promise<boolean> {
   await using follower = await MemberProcess.prepare({ ...asEtcd, name: 'follower' });
   await using ours = await MemberProcess.prepare({ name: 'ours', flags: [...flags, '--leader-priority=-1'] });
   const all = [leader, follower, ours];
-  for (const member of all) await ctl('snapshot', 'restore', snapshot, ...member.restoreFlags(all));
+  await Promise.all(all.map((member) => ctl('snapshot', 'restore', snapshot, ...member.restoreFlags(all))));
   for (const member of all) member.start(all);
   await Promise.all(all.map((member) => member.ready(undefined, patientMs)));
   await using client = new EtcdClient({ endpoints: leader.endpoint, callTimeoutMs: patientMs });
-  const { header, dbSize, leader: leaderId } = await client.maintenance.status();
+  const { dbSize } = await client.maintenance.status();
   const [atLeader, atAll] = [`--endpoints=${leader.endpoint}`, `--endpoints=${all.map(({ endpoint }) => endpoint)}`];
-  if (leaderId !== header?.memberId) await ctl(atAll, 'move-leader', String(header?.memberId.toString(16)));
+  const lead = async () => {
+    const { header, leader: leaderId } = await client.maintenance.status();
+    if (leaderId !== header?.memberId) await ctl(atAll, 'move-leader', String(header?.memberId.toString(16)));
+  };
+  await lead();
   say(`etcd has ${(dbSize / 1e9).toFixed(2)} GB`);
 
   const commands: Record<string, () => Promise<unknown>> = {
@@ -127,12 +131,14 @@ async function main(): Promise<boolean> {
   });
   const isFelt = ({ longestPutMs, lostLeases }: Harm) => lostLeases > 0 || longestPutMs > saving.longestPutMs;
   const failures: string[] = [];
-  for (const [name, work] of Object.entries(commands).filter(([name]) => new RegExp(options.only).test(name))) {
-    const harm = await measure(name, work);
-    if (isFelt(harm) || harm.hashes > 0) failures.push(`${name} does harm`);
-  }
   const hashing = await measure('endpoint hashkv', () => etcdctl('endpoint', 'hashkv'));
   if (!isFelt(hashing) || hashing.hashes === 0) failures.push('a hash does no harm here, so the run shows nothing');
+  for (const [name, work] of Object.entries(commands).filter(([name]) => new RegExp(options.only).test(name))) {
+    await lead();
+    const harm = await measure(name, work).catch((error) => say(`${name}: ${error}`));
+    if (!harm) failures.push(`${name} has failed`);
+    else if (isFelt(harm) || harm.hashes > 0) failures.push(`${name} does harm`);
+  }
   say(failures.length > 0 ? `FAILED: ${failures.join('; ')}` : 'only the hash does harm');
   return failures.length === 0;
 }

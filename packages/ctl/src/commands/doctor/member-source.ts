@@ -16,6 +16,9 @@ const { MemberList } = services['etcdserverpb.Cluster'];
 const { Range } = services['etcdserverpb.KV'];
 const { Status } = services['etcdserverpb.Maintenance'];
 
+/** Time for one of the thousands of ranges of a comparison, in milliseconds. One slow response must not end it. */
+const rangeMsMax = 30_000;
+
 /** The page of metrics at an endpoint. */
 export interface EndpointMetrics {
   readonly endpoint: string;
@@ -75,9 +78,8 @@ export class MemberSource implements ClusterSource {
   /** Without the detour through JSON, for large amounts. */
   async range(request: RangeRequest, memberId: string): Promise<RangeResponse> {
     const endpoint = await this.#endpointOf(memberId);
-    return this.#cluster
-      .read(Range, request, { endpoint })
-      .catch((error) => Promise.reject(withCause(error, endpoint)));
+    const options = { endpoint, ...(!this.#context.flags.isGiven('command-timeout') && { timeoutMs: rangeMsMax }) };
+    return this.#cluster.read(Range, request, options).catch((error) => Promise.reject(withCause(error, endpoint)));
   }
 
   /** Shows on a terminal for how long something has been going on. */

@@ -11,7 +11,10 @@ export interface Donor {
   readonly isLearner?: boolean;
 }
 
-type HashOf = (urls: readonly string[], revision: number) => Promise<MemberHash | undefined>;
+type HashOf = (urls: readonly string[], revision: number) => Promise<MemberHash>;
+
+/** A member was not asked for its hash, because etcd serves nobody meanwhile. */
+export class RunsEtcdError extends Error {}
 
 interface DonorHash extends MemberHash {
   readonly donor: Donor;
@@ -30,7 +33,11 @@ export async function chooseDonors(
 ): Promise<readonly Donor[]> {
   if (donors.length < 2) return donors;
   const etcd = new Set<readonly string[]>();
-  const noteEtcd: HashOf = async (urls, revision) => (await hashOf(urls, revision)) ?? void etcd.add(urls);
+  const noteEtcd: HashOf = (urls, revision) =>
+    hashOf(urls, revision).catch((error) => {
+      if (error instanceof RunsEtcdError) etcd.add(urls);
+      throw error;
+    });
   const compared = await compare(donors, voters, noteEtcd, logger);
   if (etcd.size === 0) return compared ?? donors;
   logger.warn('members that run etcd are not compared before fetching a database', {

@@ -20,16 +20,15 @@ export interface RepairOptions {
    */
   fetchDatabase(urls: readonly string[], request: DatabaseRequest, signal: AbortSignal): AsyncIterable<Uint8Array>;
   /**
-   * Gets the hash of a member's keys at a revision, or at its current one for 0. Rejects like `fetchDatabase`. Resolves
-   * with undefined for etcd, which serves nobody while it hashes. Without this method, the members are not compared
-   * before one gives its database.
+   * Gets the hash of a member's keys at a revision, or at its current one for 0. Rejects like `fetchDatabase`. Without
+   * it, the members are not compared before one gives its database.
    */
   hashOf?(
     urls: readonly string[],
     request: DatabaseRequest,
     revision: number,
     signal: AbortSignal,
-  ): Promise<MemberHash | undefined>;
+  ): Promise<MemberHash>;
   /** The members as that member lists them. Without it, those in its database are trusted. */
   membersOf?(urls: readonly string[]): Promise<readonly ClusterMember[]>;
   /** The free space on the disk of the database. Without it, the space is not checked. */
