@@ -6,8 +6,8 @@ let isSubscribed = false;
 
 /**
  * Makes requests for a container's credentials fail at a server that cannot be verified, whatever
- * `NODE_TLS_REJECT_UNAUTHORIZED` says. All other providers of AWS take our agent. This one makes its own, so its requests
- * are recognised by their URL. The environment belongs to the host program, and stays as it is.
+ * `NODE_TLS_REJECT_UNAUTHORIZED` says. All other providers of AWS take our agent. This one makes its own, so its
+ * requests are recognised by their URL. The environment belongs to the host program, and stays as it is.
  */
 export function verifyContainerCredentials(): void {
   if (isSubscribed) return;
