@@ -1039,6 +1039,9 @@ importers:
       '@quorate/http2':
         specifier: workspace:*
         version: link:../../packages/http2
+      '@quorate/lease':
+        specifier: workspace:*
+        version: link:../../packages/lease
       '@quorate/linearizability':
         specifier: workspace:*
         version: link:../../packages/linearizability

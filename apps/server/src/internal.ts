@@ -1,11 +1,16 @@
 // What the simulator runs of the server.
 
+export { Activity } from './activity/activity.ts';
+export { activityMethods } from './api/activity-methods.ts';
+export { backupMethods } from './api/backup-methods.ts';
 export { CallIdentity } from './api/call-identity.ts';
 export { createEtcdBackend } from './api/etcd-backend.ts';
 export { Pipeline } from './api/pipeline.ts';
+export { usageMethod } from './api/usage-method.ts';
 export { ClusterView } from './grpc-proxy/cluster-view.ts';
 export { keySpace } from './grpc-proxy/namespace/key-space.ts';
 export { ProxyMethods } from './grpc-proxy/proxy-methods.ts';
 export { MetricRegistry } from './metrics/metric-registry.ts';
 export { progressMetrics } from './metrics/progress-metrics.ts';
 export { timeoutSignal, Upstream } from './upstream/upstream.ts';
+export { MemberUsage } from './usage/member-usage.ts';

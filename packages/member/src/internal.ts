@@ -5,6 +5,7 @@ export { type RunningMember, runMember } from './assembly/run-member.ts';
 export { bootMember } from './boot/boot-member.ts';
 export { dataLayout } from './boot/data-layout.ts';
 export type { ClusterView, InitialCluster, MarkerFile, Mounts } from './boot/join/joiner.ts';
+export type { TaskName } from './replica/lifecycle.ts';
 export { type DetachedState, openDetachedState } from './replica/loop/detached-state.ts';
 export { hasRun, isMarkedForPromotion, markedForPromotion } from './state/cluster/successor.ts';
 export { ConsistentIndex } from './state/consistent-index.ts';

@@ -1,3 +1,4 @@
+import { knob } from '@quorate/ports';
 import type { ActivityCaller, ActivityRevokeRequest } from '@quorate/protocol/internal';
 import type { Slices } from '@quorate/sharing';
 import { clientOf } from './client-table.ts';
@@ -6,7 +7,7 @@ import { clientOf } from './client-table.ts';
 const leasesMax = 200_000;
 
 /** Leases that are looked up in about a millisecond. */
-const sliceLength = 5_000;
+const holdersPerSlice = knob('holdersPerSlice', 5_000, 1);
 
 /** A client needs a moment to attach a key to its new lease, in milliseconds. */
 const revokedAgeMsMin = 1_000;
@@ -30,7 +31,7 @@ export class LeaseHolders {
   }
 
   /** Checks the next few leases, in rotation. */
-  forgetEnded(count: number = sliceLength): void {
+  forgetEnded(count: number = holdersPerSlice.max): void {
     for (let checked = 0; checked < count; checked++) {
       const { value: id } = this.#unchecked.next();
       if (id === undefined) {
@@ -55,7 +56,7 @@ export class LeaseHolders {
     for (const [id, { caller, atMs }] of this.#grants) {
       const keys = this.#keyCount(id);
       if (keys !== undefined) visit(caller, keys === 0, id, atMs);
-      if (++handled % sliceLength === 0) yield;
+      if (++handled % holdersPerSlice.max === 0) yield;
     }
   }
 

@@ -1,11 +1,12 @@
 import type { Caller } from '@quorate/auth';
 import type { Member } from '@quorate/member';
+import { knob } from '@quorate/ports';
 import { emptyBytes } from '@quorate/protocol';
 import type { KeyUse, MethodRow } from '@quorate/protocol/internal';
 import type { Slices } from '@quorate/sharing';
 
 /** Permissions to check in one go: less than a millisecond of work. */
-const checksPerSlice = 1_000;
+const checksPerSlice = knob('checksPerSlice', 1_000, 1);
 
 /** Throws an AuthError unless a caller may make a request. A member whose keys are wrong lets nobody use them. */
 export function authorize<Request>(member: Member, row: MethodRow<Request>, request: Request, caller: Caller): void {
@@ -42,7 +43,7 @@ export async function requireReadable(member: Member, caller: Caller, listed: re
   const { permissions } = member.authorization;
   function* checkEach(): Slices<void> {
     for (const [index, item] of listed.entries()) {
-      if (index % checksPerSlice === checksPerSlice - 1) yield;
+      if ((index + 1) % checksPerSlice.max === 0) yield;
       if (typeof item === 'bigint') permissions.requireLeaseKeys('read', caller, item);
       else permissions.requireRead(caller, item, emptyBytes);
     }

@@ -1,5 +1,6 @@
 import type { Database } from '@quorate/bbolt';
 import { keyOf } from '@quorate/mvcc-store/internal';
+import { knob } from '@quorate/ports';
 
 /**
  * One transaction ends when it has read this share of the file, or at least this many bytes, or when the file has grown
@@ -9,7 +10,7 @@ const transactionShare = 1 / 64;
 const transactionBytesMin = 1024 * 1024;
 
 /** A batch ends with the leaf that has this many records. */
-const batchRecordsMax = 2000;
+const baseBatchRecords = knob('baseBatchRecords', 2000, 1);
 
 export interface RecordBatch {
   /** The name of each record in the bucket, and the key of which it is a version. */
@@ -38,7 +39,7 @@ export async function* baseRecords(database: Database): AsyncGenerator<RecordBat
           batch.bytes += value.length;
           readBytes += last.length + value.length;
         }
-        if (batch.records.length < batchRecordsMax) continue;
+        if (batch.records.length < baseBatchRecords.max) continue;
         yield batch;
         batch = { records: [], bytes: 0 };
       }

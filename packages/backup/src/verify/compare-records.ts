@@ -5,7 +5,6 @@ import { KeyValue, mainOf, revisionKey } from '@quorate/protocol';
 import { readCompactMarks } from '@quorate/protocol/internal';
 import type { Pace } from '@quorate/sharing';
 import { BackupError } from '../backup-error.ts';
-import { sliceEntries } from '../source/state-journal.ts';
 
 /** Records compared with one view of the running store. While it is open, the database cannot use free space again. */
 const recordsPerView = 10_000;
@@ -46,7 +45,8 @@ async function compareSome(
     }
     if (order <= 0) saved.next();
     if (order >= 0) current.next();
-    if (count % sliceEntries === 0 && pace.isOver) await pace.pause();
+    // Any record may have had to wait for a slow disk.
+    if (pace.isOver) await pace.pause();
   }
   const [next] = [saved.key, current.key].filter((key) => key !== undefined).sort(Buffer.compare);
   return next && Uint8Array.from(next);

@@ -66,7 +66,11 @@ export class Member extends Replica {
       },
     );
     const scrubber = scrubBytesPerSecond ? new Scrubber(booted.state, clock, logger, scrubBytesPerSecond) : undefined;
-    lifecycle.run('started', damageResponse, scrubber, new SelfPromotion({ ...changing, isHealthy }));
+    lifecycle.run('started', {
+      damageResponse,
+      scrubber,
+      selfPromotion: new SelfPromotion({ ...changing, isHealthy }),
+    });
   }
 
   /**

@@ -110,13 +110,12 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
     onRefused: fail,
   });
   // These ask the others at their stored URLs.
-  lifecycle.run(urlUpdate?.isUnderWay ? 'serving' : 'started', corruption, backups);
-  lifecycle.run(
-    'started',
+  lifecycle.run(urlUpdate?.isUnderWay ? 'serving' : 'started', { corruption, backups });
+  lifecycle.run('started', {
     origin,
     urlUpdate,
-    autoCompactor(settings, member, clock, log.named('compaction/auto-compactor.ts')),
-    new AutoDefragmenter({
+    autoCompactor: autoCompactor(settings, member, clock, log.named('compaction/auto-compactor.ts')),
+    autoDefragmenter: new AutoDefragmenter({
       ratio: settings.autoDefragRatio ?? 0,
       gainBytesMin: settings.autoDefragGainBytesMin,
       quotaBytes: settings.quotaBytes,
@@ -127,8 +126,8 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
       logger: log.named('defragmentation/auto-defragmenter.ts'),
       freeBytes: () => machine.freeBytes(dataDir),
     }),
-    dataFilesWatch(clock, disk, layout, fail),
-  );
+    dataFiles: dataFilesWatch(clock, disk, layout, fail),
+  });
   member.start();
   network.servePeers(member, backups);
 

@@ -11,6 +11,11 @@ export type MemberEnd =
 const statuses = ['opened', 'started', 'published', 'serving', 'stopping', 'stopped', 'failed'] as const;
 type Status = (typeof statuses)[number];
 
+/** All background work of a member. A test runs each kind at two sizes of data, to see that it takes short turns. */
+export type TaskName =
+  | ('version' | 'roles' | 'origin' | 'urlUpdate' | 'selfPromotion' | 'dataFiles' | 'damageResponse')
+  | ('scrubber' | 'corruption' | 'backups' | 'autoCompactor' | 'autoDefragmenter');
+
 /** Background work. `stop` is called once, even without a `start`, and resolves when nothing is written any more. */
 interface Task {
   start(): void;
@@ -40,8 +45,8 @@ export class Lifecycle {
   }
 
   /** Adds tasks that run from this status on, until the member has stopped or failed. */
-  run(from: Status, ...tasks: (Task | undefined)[]): void {
-    for (const task of tasks) if (task) this.#tasks.push({ from, task });
+  run(from: Status, tasks: { readonly [Name in TaskName]?: Task | undefined }): void {
+    for (const task of Object.values(tasks)) if (task) this.#tasks.push({ from, task });
   }
 
   /** Starts or stops the tasks of a status. Returns false if the member is there already, or beyond. */

@@ -5,6 +5,7 @@ import { allocateAnswer } from './allocate-answer.ts';
 import { delimitedParts, delimitedSize, writeDelimited } from './delimited.ts';
 import { PackedVersions } from './packed-versions.ts';
 import type { DeleteRangeResult, OperationResult, PutResult, RangeResult, TxnResult } from './results.ts';
+import { versionsSize } from './versions-size.ts';
 
 /** The response header without its revision, which comes from the result. */
 export type AnswerHeader = Pick<ResponseHeader, 'clusterId' | 'memberId' | 'raftTerm'>;
@@ -214,9 +215,7 @@ function writeHeader(out: Uint8Array, offset: number, header: ResponseHeader): n
 }
 
 function rangeSize(header: ResponseHeader, result: RangeResult): number {
-  let size = headerSize(header) + (result.packed?.byteLength ?? 0);
-  for (const kv of result.kvs) size += delimitedSize(kv.length);
-  return size + rangeEndSize(result);
+  return headerSize(header) + (result.packed?.byteLength ?? 0) + versionsSize(result.kvs) + rangeEndSize(result);
 }
 
 function rangeEndSize({ more, count }: RangeResult): number {
@@ -260,8 +259,7 @@ function writePut(out: Uint8Array, offset: number, header: ResponseHeader, { pre
 function deleteRangeSize(header: ResponseHeader, { deleted, prevKvs }: DeleteRangeResult): number {
   let size = headerSize(header);
   if (deleted !== 0) size += 1 + varintSize(deleted);
-  for (const kv of prevKvs) size += delimitedSize(kv.length);
-  return size;
+  return size + versionsSize(prevKvs);
 }
 
 function writeDeleteRange(

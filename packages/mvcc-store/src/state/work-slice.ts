@@ -15,6 +15,9 @@ const looksPerRecord = 4;
 /** Keys that are taken from the index at a time. Their pages fit into the cache together. */
 const batchKeys = knob('batchKeys', 250, 2);
 
+/** Versions that are fetched at a time, at least. With fewer, most of the disk's threads would be idle. */
+const versionsAheadMin = 4;
+
 /** Work in slices. Between two, it yields nothing, or a promise for the pages that the next one reads. */
 export type StoreSlices<Result> = Generator<Promise<void> | undefined, Result, void>;
 
@@ -36,6 +39,8 @@ export class WorkSlice {
   #pageReads = 0;
   #slowReads = 0;
   #isFetching = false;
+  #versionsAhead = batchKeys.max;
+  #slowReadsAtFetch = Number.POSITIVE_INFINITY;
 
   constructor(state: StoreState, recordsMax: number = sliceRecords.max) {
     this.#state = state;
@@ -64,6 +69,18 @@ export class WorkSlice {
     const { database } = this.#state.backend;
     if (database.slowReads > this.#slowReads) return true;
     return this.#records + recordsPerPageRead * (database.pageReads - this.#pageReads) >= this.#recordsMax;
+  }
+
+  /**
+   * How many versions to fetch now. If the disk had to be read in spite of the last fetch, its pages were too large for
+   * the cache to keep them all, and so there are fewer.
+   */
+  planFetch(): number {
+    const { slowReads } = this.#state.backend;
+    const planned = Math.ceil(this.#versionsAhead * (slowReads > this.#slowReadsAtFetch ? 0.5 : 1.1));
+    this.#versionsAhead = Math.max(versionsAheadMin, Math.min(batchKeys.max, planned));
+    this.#slowReadsAtFetch = slowReads;
+    return this.#versionsAhead;
   }
 
   /** Lets everything else run. */
@@ -107,10 +124,16 @@ export class WorkSlice {
       });
       start = looked < batchKeys.max ? undefined : keyAfter(entries.key(last));
       this.spend(looked / looksPerRecord);
-      for (let at = 0; at < batch.length; at++) {
-        const isOver = at > 0 && this.isOver;
-        if (isOver) yield* this.pause();
-        if (readsValues && (isOver || at === 0)) yield* this.fetch(() => this.#fetch(batch.slice(at), revision));
+      for (let at = 0, fetchedTo = 0; at < batch.length; at++) {
+        if (at > 0 && this.isOver) {
+          // What was fetched may be evicted meanwhile, or the disk has just turned out to be slow.
+          fetchedTo = at;
+          yield* this.pause();
+        }
+        if (readsValues && at >= fetchedTo && this.#state.backend.isSlow) {
+          fetchedTo = at + this.planFetch();
+          yield* this.fetch(() => this.#fetch(batch.slice(at, fetchedTo), revision));
+        }
         if (!visit(batch[at] as number)) return;
       }
     }

@@ -7,6 +7,7 @@ import { RangeScan, rangeSliceBytes, rangeSliceKeys, requireKnownOrder } from '.
 import { scanUpTo } from '../range/scan-in-slices.ts';
 import { type StreamContext, StreamedResponse } from '../range/streamed-response.ts';
 import type { OperationResult, RangeResult, TxnResult } from '../result/results.ts';
+import { measureAhead } from '../result/versions-size.ts';
 import type { StoreState } from '../state/store-state.ts';
 import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
 import type { LeaseKeeper } from '../store/store-options.ts';
@@ -176,9 +177,8 @@ function* readWithin(scan: RangeScan, slice: WorkSlice): StoreSlices<RangeResult
     slice.spend(isRead ? scan.keysRead - keysRead : rangeSliceKeys.max, scan.bytesRead - bytesRead);
   }
   const sorting = scan.resultInSlices();
-  for (;;) {
-    const { done, value } = sorting.next();
-    if (done) return value;
-    yield* slice.pause();
-  }
+  let step = sorting.next();
+  for (; !step.done; step = sorting.next()) yield* slice.pause();
+  yield* measureAhead(step.value.kvs);
+  return step.value;
 }

@@ -1,10 +1,11 @@
+import { knob } from '@quorate/ports';
 import { type Compare, CompareTarget, type RequestOp, type TxnRequest } from '@quorate/protocol';
 import { needsAll } from '../range/range-order.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 
 /** Keys to look at for all requests together. They take less than a millisecond. */
-const keysMax = 2_000;
+const fetchedKeys = knob('fetchedKeys', 2_000, 250);
 
 /** See `Store.fetchFor`. */
 export function fetchFor(
@@ -35,7 +36,7 @@ class StoredRecords {
   readonly #keys: Uint8Array[] = [];
   readonly #state: StoreState;
   readonly #withPrevious: boolean;
-  #left = keysMax;
+  #left = fetchedKeys.max;
 
   /** `withPrevious`: changes read the versions that they replace. */
   constructor(state: StoreState, withPrevious: boolean) {
@@ -84,7 +85,7 @@ class StoredRecords {
     }
   }
 
-  #addRange(key: Uint8Array, rangeEnd: Uint8Array, revision = 0, limit = keysMax): void {
+  #addRange(key: Uint8Array, rangeEnd: Uint8Array, revision = 0, limit = fetchedKeys.max): void {
     let left = Math.min(limit, this.#left);
     if (left <= 0) return;
     this.#state.index.visit(key, rangeEndOf(key, rangeEnd), (entry) => {

@@ -1,9 +1,10 @@
+import { knob } from '@quorate/ports';
 import { isOpenEnd, prefixEnd } from '@quorate/protocol';
 import { keyAfter } from '@quorate/protocol/internal';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
 
 /** A slice takes less than a millisecond, and its entries fit in the processor's cache. */
-const sliceKeysMax = 1_000;
+const usageSliceKeys = knob('usageSliceKeys', 1_000, 2);
 const sliceVersionsMax = 20_000;
 
 /** The keys from `start` up to `end`; undefined means to the last. */
@@ -29,8 +30,8 @@ export function* visitInSlices(
   const { entries } = index;
   for (let start = span.start; ; yield) {
     const slice: number[] = [];
-    index.visit(start, span.end, (entry) => slice.push(entry) < sliceKeysMax);
-    const isFull = slice.length === sliceKeysMax;
+    index.visit(start, span.end, (entry) => slice.push(entry) < usageSliceKeys.max);
+    const isFull = slice.length === usageSliceKeys.max;
     let versions = 0;
     let length = 0;
     while (length < slice.length && versions < sliceVersionsMax) versions += entries.count(slice[length++] as number);

@@ -1,4 +1,4 @@
-import { knob } from '@quorate/ports';
+import { knob, mark } from '@quorate/ports';
 import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol';
 import { keyOf, keyTextOf } from '../history/record-reader.ts';
 import { encodeDeleted } from '../state/key-value.ts';
@@ -11,8 +11,8 @@ import type { WatcherIndex } from './watcher-index.ts';
 /** The work of one step, in records. It takes a few milliseconds. */
 export const watchStepRecords = knob('watchStepRecords', 4_000, 1);
 
-/** On a slow disk, up to this many previous versions are fetched together, for up to ten times as many records. */
-const versionsAhead = 200;
+/** Records that are looked at for one fetch of previous versions. */
+const recordsAheadMax = 2_000;
 
 /**
  * Reads history for some watchers, in steps that may end in the middle of a revision. Until it is closed, no compaction
@@ -59,13 +59,15 @@ export class HistoryReader {
   #nextPreviousVersions(): Uint8Array[] {
     const state = this.#state;
     const keys: Uint8Array[] = [];
+    const keysMax = this.slice.planFetch();
     let records = 0;
     this.slice.begin();
     const visit = (recordKey: Uint8Array, kv: Uint8Array) => {
       const entry = this.#watchers.wantsPrevious(keyTextOf(kv)) ? state.index.find(keyOf(kv)) : 0;
       const stored = entry === 0 ? undefined : state.storedKeyAt(entry, mainOf(recordKey) - 1);
       if (stored !== undefined) keys.push(stored);
-      return ++records < 10 * versionsAhead && keys.length < versionsAhead && !this.slice.isOver;
+      this.slice.spend(1, kv.length);
+      return ++records < recordsAheadMax && keys.length < keysMax && !this.slice.isOver;
     };
     try {
       state.visitRecords(this.revision, visit, this.sub);
@@ -104,6 +106,7 @@ export class HistoryReader {
     slice.begin();
     this.#store.visitHistory(this.revision, visit, this.sub);
     if (stop === undefined && this.revision <= end) this.#moveTo(end + 1);
+    if (this.sub > 0) mark('a revision is read in several steps');
     return stop === 'paused';
   }
 

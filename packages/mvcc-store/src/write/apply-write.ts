@@ -1,6 +1,7 @@
 import type { DeleteRangeRequest, PutRequest } from '@quorate/protocol';
 import { withoutPage } from '../result/allocate-answer.ts';
 import type { DeleteRangeResult, PutResult } from '../result/results.ts';
+import { measureAhead } from '../result/versions-size.ts';
 import type { StoreState } from '../state/store-state.ts';
 import type { StoreSlices } from '../state/work-slice.ts';
 import type { LeaseKeeper } from '../store/store-options.ts';
@@ -66,5 +67,6 @@ export function* applyDeleteRange(
     const entry = state.index.findAlive(key);
     if (entry !== 0) remove(entry);
   }
+  if (prevKv) yield* measureAhead(prevKvs);
   return { revision: writing.readRevision, deleted: changes.length - changesBefore, prevKvs };
 }

@@ -39,6 +39,8 @@ export class SimulatedDisk implements Disk, FileDevice {
   hasSlowReads = false;
   /** How many reads did so nevertheless. */
   slowReads = 0;
+  /** Called for each synchronous read, so that a simulation can charge its time to the process. */
+  onBlockingRead: (() => void) | undefined;
   /** Whether all writes and changes to directories fail with `read-only`. */
   readOnly = false;
   readonly operations: DiskOperation[] = [];
@@ -243,6 +245,7 @@ export class SimulatedDisk implements Disk, FileDevice {
   /** @internal The same, synchronously. */
   performNow<T>(kind: OperationKind, path: string, bytes: number, effect: () => T): T {
     if (this.hasSlowReads) this.slowReads++;
+    this.onBlockingRead?.();
     return this.#takeEffect(this.#count(kind, path, bytes), effect);
   }
 

@@ -45,6 +45,11 @@ export class DiskTrouble {
     return [...this.#hung].some(({ part }) => part !== 'database');
   }
 
+  /** How long a read of the database takes, in milliseconds. */
+  get databaseReadMs(): number {
+    return this.readMs + (this.slowPart === 'log' ? 0 : this.slowMsMax / 50);
+  }
+
   /**
    * Makes all further writes to a part of the disk hang, neither finishing nor failing, until the returned function is
    * called.

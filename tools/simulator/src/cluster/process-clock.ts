@@ -14,7 +14,7 @@ export interface Skew {
 const roundingMs = 1e-6;
 
 /**
- * A process's clock, from its start to its end. It may run fast or slow, and stands still while the process is paused.
+ * A process's clock, from its start to its end. It may run fast or slow, and runs nothing while it is paused or blocked.
  * Once the process is dead, nothing it scheduled runs any more. Everything a process does starts in a callback of its
  * clock, so stopping the clock stops the process, whatever it was waiting for.
  */
@@ -25,6 +25,9 @@ export class ProcessClock implements Clock {
   #state: 'running' | 'paused' | 'dead' = 'running';
   /** What became due in a pause: from outside, and from its own timers and turns. */
   #held: { readonly callback: () => void; readonly isInput: boolean }[] = [];
+  /** While the process is blocked: for how long from which true time, and what has become due meanwhile. */
+  #blocked: { ms: number; readonly sinceMs: number; readonly due: (() => void)[] } | undefined;
+  #longestBlockMs = 0;
   #callbacks = 0;
   /** The callbacks that wait for a late turn. */
   #late: (() => void)[] = [];
@@ -54,7 +57,7 @@ export class ProcessClock implements Clock {
   }
 
   monotonicMs(): number {
-    return this.localMs(this.#truth.monotonicMs());
+    return this.localMs(this.#truth.monotonicMs() + this.#aheadMs);
   }
 
   /** The time this clock shows at a given true time. */
@@ -63,7 +66,7 @@ export class ProcessClock implements Clock {
   }
 
   wallMs(): number {
-    return this.#truth.wallMs() + this.#skew.wallOffsetMs + this.#wallJumpMs;
+    return this.#truth.wallMs() + this.#aheadMs + this.#skew.wallOffsetMs + this.#wallJumpMs;
   }
 
   /** Makes the wall clock jump, as when a time service or an administrator sets it. The monotonic clock never jumps. */
@@ -73,7 +76,7 @@ export class ProcessClock implements Clock {
 
   setTimer(delayMs: number, callback: () => void): Timer {
     let isCancelled = false;
-    const timer = this.#truth.setTimer(Math.max(0, delayMs) / this.#skew.rate + roundingMs, () =>
+    const timer = this.#truth.setTimer(this.#aheadMs + Math.max(0, delayMs) / this.#skew.rate + roundingMs, () =>
       this.#run(() => {
         if (!isCancelled) callback();
       }, false),
@@ -104,6 +107,10 @@ export class ProcessClock implements Clock {
 
   #run(callback: () => void, isInput: boolean): void {
     if (this.#state === 'dead') return;
+    if (this.#blocked) {
+      this.#blocked.due.push(() => this.#run(callback, isInput));
+      return;
+    }
     if (this.#state === 'paused') {
       this.#held.push({ callback, isInput });
       return;
@@ -116,6 +123,39 @@ export class ProcessClock implements Clock {
       // If the power was cut during the callback, there is nobody left to handle its error.
       if (!this.isDead) throw error;
     }
+  }
+
+  /**
+   * The callback that is running takes this many milliseconds longer, as in a synchronous read. Its clock jumps ahead,
+   * and nothing else runs in the process until the true time has caught up.
+   */
+  block(ms: number): void {
+    if (this.#blocked) this.#blocked.ms += ms;
+    else {
+      this.#blocked = { ms, sinceMs: this.#truth.monotonicMs(), due: [] };
+      this.#unblockLater();
+    }
+    this.#longestBlockMs = Math.max(this.#longestBlockMs, this.#blocked.ms);
+  }
+
+  /** The longest that the process was blocked at a time, since the last call. */
+  takeLongestBlockMs(): number {
+    const ms = this.#longestBlockMs;
+    this.#longestBlockMs = 0;
+    return ms;
+  }
+
+  get #aheadMs(): number {
+    return this.#blocked ? Math.max(0, this.#blocked.sinceMs + this.#blocked.ms - this.#truth.monotonicMs()) : 0;
+  }
+
+  #unblockLater(): void {
+    this.#truth.setTimer(this.#aheadMs + roundingMs, () => {
+      if (this.#aheadMs > 0) return this.#unblockLater();
+      const due = this.#blocked?.due ?? [];
+      this.#blocked = undefined;
+      for (const run of due) this.#truth.nextTurn(run);
+    });
   }
 
   pause(): void {

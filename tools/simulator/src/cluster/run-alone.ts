@@ -14,7 +14,7 @@ const nobody = (): never => {
 };
 const refuse = async () => nobody();
 
-const noNetwork: Omit<Network, 'listen'> = {
+export const noNetwork: Omit<Network, 'listen'> = {
   createTransport: () => ({
     setHandler() {},
     send() {},

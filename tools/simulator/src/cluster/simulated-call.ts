@@ -49,6 +49,11 @@ const pieceBytes = 1_000;
 
 const servicesByLife = new WeakMap<Life, ReturnType<typeof createServices>>();
 
+/** Makes a member serve these methods in place of the usual ones. */
+export function serveMethods(life: Life, methods: readonly AnyMethod[]): void {
+  servicesByLife.set(life, { gates: [], methods: new Map(methods.map((method) => [method.path, method])) });
+}
+
 function createServices(life: Life) {
   const backend = serverOf(life)?.backend;
   if (!backend || !life.ports) return undefined;

@@ -124,6 +124,9 @@ export class SimulatedMember {
       nextTurn: (callback) => (this.#life?.clock ?? cluster.clock).nextTurn(callback),
     };
     this.disk = new SimulatedDisk({ clock: device, latencyMs: this.trouble.latencyMs });
+    this.disk.onBlockingRead = () => {
+      if (this.disk.hasSlowReads) this.#life?.clock.block(this.trouble.databaseReadMs);
+    };
     this.disk.hangs = (operation) => {
       const hung = this.trouble.hangs(operation);
       const clock = this.#life?.clock;

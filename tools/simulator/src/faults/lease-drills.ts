@@ -6,6 +6,7 @@ import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import type { EntryKinds } from '../cluster/simulated-network.ts';
 import { passTime } from '../run/pass-time.ts';
 import { leaseDrills, type Settings } from '../run/settings.ts';
+import { LargeRemoval, settingsOfLargeRemoval } from './large-removal.ts';
 
 const ttlSeconds = 5;
 const distantLeases = 1_000;
@@ -28,6 +29,8 @@ export function settingsOfLeaseDrill({ leaseDrill }: Settings): Partial<Settings
   if (drill === 'stalled disks') return asInProduction;
   // With a snapshot or a copy of the disk for every few entries, so many leases would take minutes.
   const log = { snapshotEntries: 10_000, walSegmentBytes: 512 * 1024, batchOperationsMax: 10_000, recoveryOdds: 400 };
+  if (drill === 'large revocation' || drill === 'large deletion')
+    return { ...asInProduction, ...log, ...settingsOfLargeRemoval };
   // The election timeout is the manual's for this distance.
   return { ...asInProduction, ...log, batchIntervalMs: 500, electionMs: 1500 };
 }
@@ -59,6 +62,8 @@ export class LeaseDrill {
       'distant leader without batches': () =>
         this.#keepAtDistance(new Set(announcedEntryKinds.filter((kind) => kind !== 'batchesRenewals'))),
       'stalled disks': () => this.#stallDisks(),
+      'large revocation': () => this.#removeMany('revocation'),
+      'large deletion': () => this.#removeMany('deletion'),
     };
     await stage[drill]();
   }
@@ -85,6 +90,38 @@ export class LeaseDrill {
     await this.#keep(8_000 + this.#random.below(12_000));
     for (const release of releases) release();
     await this.#keep(ttlSeconds * 1000);
+  }
+
+  async #removeMany(how: 'revocation' | 'deletion'): Promise<void> {
+    const { members, clock, violations } = this.#cluster;
+    const removal = new LargeRemoval(this.#cluster, firstId - 1n);
+    await this.#keepUntil(removal.fill());
+    await this.#grant(stalledLeases, members);
+    const term = this.#cluster.leader?.member?.term;
+    const startedMs = clock.monotonicMs();
+    await this.#keepUntil(removal.run(how));
+    if (this.#cluster.leader?.member?.term !== term)
+      violations.add(
+        'a large request causes no election',
+        `there was one within ${clock.monotonicMs() - startedMs} ms`,
+      );
+    await this.#keep(ttlSeconds * 1000);
+  }
+
+  async #keepUntil(work: Promise<void>): Promise<void> {
+    const { clock, violations } = this.#cluster;
+    let isDone = false;
+    const untilMs = clock.monotonicMs() + stepMsMax;
+    work.then(
+      () => {
+        isDone = true;
+      },
+      (error) => violations.addError('a large request ends', error),
+    );
+    while (!isDone && !violations.first) {
+      if (clock.monotonicMs() > untilMs) violations.add('a large request ends', `not so after ${stepMsMax} ms`);
+      await this.#keep(roundMs);
+    }
   }
 
   /** A grant that fails, because of a quota for example, gives no lease to hold. */

@@ -23,6 +23,8 @@ export const leaseDrills = [
   'distant leader that runs etcd',
   'distant leader without batches',
   'stalled disks',
+  'large revocation',
+  'large deletion',
 ] as const;
 
 export const workloadNames = ['default', 'sdk', 'proxy'] as const;
