@@ -29,9 +29,9 @@ const disk = new NodeDisk();
 
 /**
  * Reads the database of a running etcd from its file. Unlike its API, that tells the exact entry to which leases, users
- * and roles belong, and puts no request into its log. Once etcd has committed again, it may overwrite the pages that are
- * being read, and it does so in the same way again and again. So only a reading that ends before that commit counts,
- * and each further attempt takes half as much. While leases expire, etcd commits for each one.
+ * and roles belong, and puts no request into its log. Once etcd has committed again, it may overwrite the pages that
+ * are being read, and it does so in the same way again and again. So only a reading that ends before that commit
+ * counts, and each further attempt takes half as much. While leases expire, etcd commits for each one.
  */
 export async function readEtcd<Value>(
   { databasePath, ended }: { readonly databasePath: string; readonly ended?: AbortSignal },

@@ -246,6 +246,6 @@ export class Follower {
   }
 
   #pause(ms: number): Promise<void> {
-    return wait(ms, undefined, { signal: this.#run.ended });
+    return wait(Math.min(ms, tablesMs), undefined, { signal: this.#run.ended });
   }
 }

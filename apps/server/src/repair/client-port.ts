@@ -3,8 +3,7 @@ import { readEndpoint } from '@quorate/client-core';
 import { type DatabaseRequest, decodeMembers } from '@quorate/member';
 import { PeerClient, type PeerHttp } from '@quorate/peer';
 import { silentLogger } from '@quorate/ports';
-import { SnapshotResponse, services } from '@quorate/protocol';
-import type { ReadRange } from '@quorate/protocol/internal';
+import { type RangeRequest, SnapshotResponse, services } from '@quorate/protocol';
 import type { ClientTls } from '../tls/client-tls.ts';
 import { timeoutSignal, Upstream } from '../upstream/upstream.ts';
 
@@ -48,7 +47,8 @@ export async function* etcdSnapshot(
 /** Reads ranges from the member with these peer URLs. */
 export async function openKeys(urls: readonly string[], clusterId: bigint, dialing: Dialing) {
   const { upstream } = await connect(urls, clusterId, dialing, sectionBytesMax);
-  const read: ReadRange = (request) => upstream.ask(Range, request, { headers: [], signal: timeoutSignal(rangeMsMax) });
+  const read = (request: RangeRequest) =>
+    upstream.ask(Range, request, { headers: [], signal: timeoutSignal(rangeMsMax) });
   return { read, close: () => upstream.close() };
 }
 

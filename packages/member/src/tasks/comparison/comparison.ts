@@ -199,7 +199,7 @@ export class Comparison {
     return { own, ask: (peer) => (options.needsOnlyMajority ? askIfAwake(peer) : ask(peer)) };
   }
 
-  /** Reads the keys of members that run etcd instead of asking them. If those are the same, they get this one's hash. */
+  /** Reads the keys of members that run etcd instead of asking them. With the same keys, they get this one's hash. */
   #sparingEtcd({ own, ask }: Question, revision: number, options: AllKeysOptions): Question & { cancel?(): void } {
     const { clock, etcd: peers } = this.#options;
     const { timeoutMs = hashMsMin, hashesEtcd } = options;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Store } from '@quorate/mvcc-store';
 import { type Clock, pause } from '@quorate/ports';
-import { KeyValue } from '@quorate/protocol';
+import { KeyValue, type RangeRequest, type RangeResponse } from '@quorate/protocol';
 import { guidedSections, keysIn, paced, type ReadRange } from '@quorate/protocol/internal';
 import type { ClusterMember } from '@quorate/snapshot';
 
@@ -10,7 +10,7 @@ export interface EtcdPeers {
   /** Rejects if the member with these peer URLs does not respond. */
   runsEtcd(urls: readonly string[], timeoutMs: number): Promise<boolean>;
   /** Connects to the client port of any member. */
-  openKeys(urls: readonly string[]): Promise<{ readonly read: ReadRange; close(): void }>;
+  openKeys(urls: readonly string[]): Promise<{ read(request: RangeRequest): Promise<RangeResponse>; close(): void }>;
 }
 
 interface EtcdComparisonOptions {
