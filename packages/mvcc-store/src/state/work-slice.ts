@@ -90,8 +90,8 @@ export class WorkSlice {
   }
 
   /**
-   * Waits for the pages that `fetch` brings into memory, if the disk is slow. A caller that runs all slices at once does
-   * not wait, so no fetch begins while another is under way.
+   * Waits for the pages that `fetch` brings into memory, if the disk is slow. A caller that runs all slices at once
+   * does not wait, so no fetch begins while another is under way.
    */
   *fetch(fetch: () => Promise<void> | undefined): StoreSlices<void> {
     const fetched = this.#state.backend.isSlow && !this.#isFetching ? fetch() : undefined;

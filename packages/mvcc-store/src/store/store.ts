@@ -14,7 +14,6 @@ import type { CompactionHash } from '../compaction/past-compactions.ts';
 import type { DatabaseHash } from '../hash/hash-database.ts';
 import { type RangeHash, type RevisionRange, recordCostBytes } from '../hash/range-hashes.ts';
 import { StoreHashes } from '../hash/store-hashes.ts';
-import { requireSendableDeletion } from '../range/answer-size.ts';
 import { rangeInSlices, rangeNow, scanOrStream } from '../range/range.ts';
 import { scanInSlices } from '../range/scan-in-slices.ts';
 import type { StreamContext } from '../range/streamed-response.ts';
@@ -29,16 +28,16 @@ import type {
   TxnResult,
 } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
-import { type StoreSlices, WorkSlice } from '../state/work-slice.ts';
+import type { StoreSlices } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes } from '../tree-index/key-text.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
-import { checkTxn, decideTxn, readTxn, runTxn } from '../txn/apply-txn.ts';
-import { fetchCompared, fetchFor } from '../txn/stored-records.ts';
-import { requireFewReads } from '../txn/txn-reads.ts';
+import { checkTxn, decideTxn, runTxn } from '../txn/apply-txn.ts';
+import { runReadTxn, type TxnHost } from '../txn/run-read-txn.ts';
+import { fetchFor } from '../txn/stored-records.ts';
 import { type CountedUsage, countLatestUsage, type UsageQuery } from '../usage/count-usage.ts';
 import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../write/apply-write.ts';
-import { requireMemoryToDelete } from '../write/deletion-memory.ts';
+import { checkWrite } from '../write/check-write.ts';
 import { interruption, writeInSlices } from '../write/write-in-slices.ts';
 import { type ChangeListener, Writing } from '../write/writing.ts';
 import { loadIndex, loadState } from './load-state.ts';
@@ -61,6 +60,7 @@ export class Store {
   readonly #changeListeners = new Listeners<ChangeListener>();
   readonly #restoreListeners = new Listeners<() => void>();
   readonly #hashes: StoreHashes;
+  readonly #txnHost: TxnHost;
   #state: StoreState;
   #compactor: Compactor;
   #isClosed = false;
@@ -70,6 +70,7 @@ export class Store {
     this.sharing = sharing;
     this.#leases = options.leases ?? noLeases;
     [this.#state, this.#compactor] = loadState(options, sharing.turns, this.#counters, restored, index);
+    this.#txnHost = { state: () => this.#state, leases: this.#leases, counters: this.#counters };
     this.#hashes = new StoreHashes(options.clock, sharing.turns, this.#counters, () => {
       this.#requireWanted();
       return this.#state;
@@ -85,6 +86,11 @@ export class Store {
     const pace = sharing.turns.pace();
     const keys = restored ?? (await RestoredKeys.scan(backend, clock, pace));
     return new Store(options, sharing, keys, await loadIndex(options, keys, pace));
+  }
+
+  /** @internal What belongs to the current database. A snapshot replaces it. */
+  get state(): StoreState {
+    return this.#state;
   }
 
   get backend(): Backend {
@@ -232,7 +238,7 @@ export class Store {
     packs = false,
   ): TxnResult | Promise<TxnResult> {
     const requireWanted = () => this.#requireWanted(isAbandoned);
-    const read = (held: HeldBytes) => this.#readTxn(request, held, packs, undefined) as Slices<TxnResult>;
+    const read = (held: HeldBytes) => runReadTxn(this.#txnHost, request, held, packs) as Slices<TxnResult>;
     return this.sharing.reads.run(read, account, requireWanted);
   }
 
@@ -243,44 +249,19 @@ export class Store {
     isAbandoned: () => boolean = neverAbandoned,
     account?: Account,
   ): TxnResult | StreamedResult | Promise<TxnResult | StreamedResult> {
-    const read = (held: HeldBytes) => this.#readTxn(request, held, true, this.#streamContext(header, held.account));
+    const read = (held: HeldBytes) =>
+      runReadTxn(this.#txnHost, request, held, true, this.#streamContext(header, held.account));
     return this.sharing.reads.run(read, account, () => this.#requireWanted(isAbandoned));
   }
 
-  *#readTxn(
-    request: TxnRequest,
-    held: HeldBytes,
-    packs: boolean,
-    stream: StreamContext | undefined,
-  ): Slices<TxnResult | StreamedResult> {
-    const fetched = fetchCompared(this.#state, request);
-    if (fetched) yield fetched;
-    // While a large write is changing keys, comparisons would have to read their earlier versions from the database.
-    while (this.#state.backend.unfinishedChange !== undefined) yield this.#state.backend.unfinishedChange;
-    const state = this.#state;
-    const { revision } = state;
-    state.backend.requireRunning();
-    const slice = new WorkSlice(state);
-    const release = state.pins.pin(revision);
-    try {
-      yield* requireFewReads(state, request, false, slice);
-      const decided = yield* decideTxn(state, request, revision, slice);
-      checkTxn(state, this.#leases, decided);
-      this.#counters.countTxn(decided.operations, []);
-      return yield* readTxn(state, decided, revision, held, packs, stream);
-    } finally {
-      release();
-    }
-  }
-
   /**
-   * Checks a txn that writes before it enters the log, since all other writes wait while it is applied. Returns the time
-   * that its reads take, or their share of memory, as a number of keys.
+   * Checks a txn that writes before it enters the log, since all other writes wait while it is applied. Returns the
+   * time that its reads take, or their share of memory, as a number of keys.
    *
    * @throws StoreError `too-many-operations`, `answer-beyond-memory`, `deletion-beyond-memory`
    */
   requireFewReads(request: TxnRequest): number {
-    return allAtOnce(this.#checkWrite({ case: 'requestTxn', value: request }));
+    return allAtOnce(checkWrite(this.#state, { case: 'requestTxn', value: request }, this.sharing));
   }
 
   /**
@@ -289,44 +270,15 @@ export class Store {
    * @throws StoreError `answer-too-large`, `answer-beyond-memory`, `deletion-beyond-memory`
    */
   requireSendableDeletion(request: DeleteRangeRequest): number {
-    return allAtOnce(this.#checkWrite({ case: 'requestDeleteRange', value: request }));
+    return allAtOnce(checkWrite(this.#state, { case: 'requestDeleteRange', value: request }, this.sharing));
   }
 
-  /**
-   * Makes either check without blocking the event loop. Only a long one returns a promise, and is charged to `account`.
-   *
-   * @internal
-   */
+  /** @internal Makes either check in slices. Only a long one returns a promise, and is charged to `account`. */
   checkWrite(request: RequestOp['request'], account?: Account): number | Promise<number> {
-    const slices = this.#checkWrite(request);
+    const slices = checkWrite(this.#state, request, this.sharing);
     const { done, value } = slices.next();
-    return done
-      ? value
-      : this.sharing.reads.run(
-          () => slices,
-          account,
-          () => this.#requireWanted(),
-        );
-  }
-
-  *#checkWrite(request: RequestOp['request']): StoreSlices<number> {
-    const state = this.#state;
-    const slice = new WorkSlice(state);
-    const isTxn = request?.case === 'requestTxn';
-    const reads = isTxn ? yield* requireFewReads(state, request.value, true, slice, this.sharing) : 0;
-    yield* requireMemoryToDelete(state, request, slice, this.sharing);
-    if (request?.case !== 'requestDeleteRange') return reads;
-    return yield* requireSendableDeletion(request.value, slice, this.sharing);
-  }
-
-  /**
-   * Resolves when the pages that the next slice of a write reads are in memory; undefined if they are. A caller that
-   * does not wait for it gets the same result, but blocks on the disk.
-   *
-   * @internal
-   */
-  get fetchForWrite(): Promise<void> | undefined {
-    return this.#state.fetchForWrite;
+    const requireWanted = () => this.#requireWanted();
+    return done ? value : this.sharing.reads.run(() => slices, account, requireWanted);
   }
 
   /** Deletes a revoked lease's keys in one revision, and returns it. Keys have one character for each byte. */
@@ -449,25 +401,6 @@ export class Store {
    */
   fetchFor(operations: readonly RequestOp[], withPrevious: boolean): Promise<void> | undefined {
     return fetchFor(this.#state, operations, withPrevious);
-  }
-
-  /**
-   * Keeps history from a revision on, with the versions that it replaces, until `release` is called. That must happen
-   * when the store is restored or closed, at the latest.
-   *
-   * @internal
-   */
-  pinHistory(revision: number): { readonly state: StoreState; readonly release: () => void } {
-    return { state: this.#state, release: this.#state.pins.pin(revision - 1) };
-  }
-
-  /**
-   * Begins to count work on the current database.
-   *
-   * @internal
-   */
-  beginSlice(recordsMax: number): WorkSlice {
-    return new WorkSlice(this.#state, recordsMax);
   }
 
   /** Call it before {@link visitHistory}. If the disk is slow, the promise resolves when some records are in memory. */

@@ -34,13 +34,13 @@ export class HistoryReader {
   #fetchedRecords = Number.POSITIVE_INFINITY;
 
   constructor(store: Store, watchers: WatcherIndex, revision: number, sub = 0) {
-    const { state, release } = store.pinHistory(revision);
+    const { state } = store;
     const floor = state.compactRevision;
     this.revision = revision;
     this.sub = sub;
     this.slice = new WorkSlice(state, watchStepRecords.max);
     this.keyAt = (key, at) => state.readKeyAt(key, at, true, floor);
-    this.close = release;
+    this.close = state.pins.pin(revision - 1);
     this.#store = store;
     this.#state = state;
     this.#watchers = watchers;
@@ -79,8 +79,8 @@ export class HistoryReader {
   }
 
   /**
-   * Calls `add` with the next records. `isWanted` is asked before each revision. Returns false if it has refused one, or
-   * all are read. Throws if a page is damaged.
+   * Calls `add` with the next records. `isWanted` is asked before each revision. Returns false if it has refused one,
+   * or all are read. Throws if a page is damaged.
    */
   step(isWanted: (revision: number) => boolean, add: (recordKey: Uint8Array, kv: Uint8Array) => void): boolean {
     const { slice } = this;

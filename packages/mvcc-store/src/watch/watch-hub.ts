@@ -135,7 +135,9 @@ export class WatchHub {
     return stream;
   }
 
-  /** Delivers the events gathered in this turn. Those of a large revision are gathered over several, and follow then. */
+  /**
+   * Delivers the events gathered in this turn. Those of a large revision are gathered over several, and follow then.
+   */
   flush(): void {
     this.#publisher.flush(Number.POSITIVE_INFINITY);
   }

@@ -14,9 +14,9 @@ export interface Skew {
 const roundingMs = 1e-6;
 
 /**
- * A process's clock, from its start to its end. It may run fast or slow, and runs nothing while it is paused or blocked.
- * Once the process is dead, nothing it scheduled runs any more. Everything a process does starts in a callback of its
- * clock, so stopping the clock stops the process, whatever it was waiting for.
+ * A process's clock, from its start to its end. It may run fast or slow, and runs nothing while it is paused or
+ * blocked. Once the process is dead, nothing it scheduled runs any more. Everything a process does starts in a callback
+ * of its clock, so stopping the clock stops the process, whatever it was waiting for.
  */
 export class ProcessClock implements Clock {
   readonly #truth: Clock;

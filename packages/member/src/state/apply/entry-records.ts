@@ -21,7 +21,7 @@ export class EntryRecords {
   /** Undefined if the entries can be applied; otherwise resolves when to check again. */
   fetch(entries: readonly Entry[]): Promise<void> | undefined {
     const { store, watchHub, consistentIndex } = this.#state;
-    if (store.fetchForWrite) return store.fetchForWrite;
+    if (store.state.fetchForWrite) return store.state.fetchForWrite;
     const last = entries.at(-1)?.index ?? 0;
     if (this.#fetching || !store.backend.isSlow || last <= this.#index) return this.#fetching;
     this.#index = last;
