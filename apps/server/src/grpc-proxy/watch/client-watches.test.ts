@@ -114,3 +114,52 @@ it.each([
   expect([await clientWatches(hub, stream).permit?.(range, stream), call.ended]).toEqual([ends ? 0 : 7, ends]);
   hub.close();
 });
+
+it.each([
+  ['pauses again with the last event that had waited', false],
+  ['begins to watch while it is pausing', true],
+])('a watch that nobody read goes on for a client that %s', async (_, isNewcomer) => {
+  const member = Object.assign(new FakeMember(), { valueBytes: 1_000 });
+  const hub = new SharedWatches(member.upstream, new ClusterView(), undefined, 500);
+  // Each client pauses after every response.
+  const open = () => {
+    const heard: number[] = [];
+    const sink = { events: (_id: bigint, revision: number) => heard.push(revision) < 0 } as unknown as WatchSink;
+    const source = clientWatches(hub, { header: () => undefined } as unknown as StreamCall).open(sink);
+    return { heard, source };
+  };
+  const write = () => {
+    member.revision++;
+    member.sendAll();
+  };
+  const [first, second] = [open(), open()];
+  first.source.add({ watchId: 1n, ...range, ...all, startRevision: 2 });
+  second.source.add({ watchId: 1n, ...range, ...all, startRevision: 2, prevKv: true });
+  await expect.poll(() => member.streams.size).toBe(2);
+  write();
+  expect([first.heard, second.heard, hub.heldWatches]).toEqual([[2], [2], 2]);
+  second.source.remove(1n);
+  if (isNewcomer) second.source.add({ watchId: 2n, ...range, ...all, startRevision: 3 });
+  else {
+    // Events that are small enough wait, and the large one makes the watch pause.
+    first.source.resume();
+    await expect.poll(() => member.streams.size).toBe(1);
+    member.valueBytes = 1;
+    write();
+    member.valueBytes = 1_000;
+    write();
+    first.source.resume();
+  }
+  const { heard, source } = isNewcomer ? second : first;
+  await Promise.resolve();
+  const last = ++member.revision;
+  await expect
+    .poll(() => {
+      source.resume();
+      member.sendAll();
+      return heard.at(-1);
+    })
+    .toBe(last);
+  for (const client of [first, second]) client.source.close();
+  hub.close();
+});

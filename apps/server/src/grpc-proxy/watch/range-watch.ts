@@ -209,7 +209,8 @@ export class RangeWatch implements FollowedWatch {
       return;
     }
     if (follower.isOpen) this.recent.feed(follower);
-    if (follower.next < this.next) follower.stalled?.();
+    // A paused watch goes on only when a follower is resumed, even one that has all its events.
+    if (follower.next < this.next || this.#isHeld) follower.stalled?.();
   }
 
   #progressed(memberRevision: number): void {
