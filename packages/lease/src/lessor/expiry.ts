@@ -108,10 +108,12 @@ const expiriesPerSecond = knob('expiriesPerSecond', 750, 1);
  * them at once. Returns a function that takes the deadlines in order, and returns each one or a later one.
  */
 export function deadlineSpreader(): (deadlineMs: number) => number {
-  let windowMs = 0;
+  let windowMs = Number.NEGATIVE_INFINITY;
   let nextWindowMs = Number.NEGATIVE_INFINITY;
   let inWindow = 0;
   return (deadlineMs) => {
+    // A lease that changes during the sorting disturbs the order. Short leases must not get the window of long ones.
+    if (deadlineMs < windowMs) return deadlineMs;
     if (deadlineMs > nextWindowMs) {
       windowMs = deadlineMs;
       nextWindowMs = windowMs + 1000;

@@ -65,3 +65,22 @@ it('a check sees single keys only where it does not pass a whole range', () => {
   expect(seen).toContain('b');
   expect(seen.length).toBeLessThan(count / 20);
 });
+
+it.each(['revoked', 'renewed'])('short leases stay short if others are %s during a takeover', async (what) => {
+  const { lessor, clock } = openLessor();
+  const ids = Array.from({ length: 4 * count }, (_, at) => BigInt(at + 1));
+  const ttlOf = (id: bigint) => (id % 10n === 0n ? 100_000 : 10);
+  for (const id of ids) lessor.grant(id, ttlOf(id));
+  const some = ids.filter((id) => id % 100n === 0n);
+  lessor.checkpoint(some.map((id) => ({ id, remainingTtl: 5 })));
+  lessor.promote(0);
+  // Some runs are sorted by now, but not merged.
+  for (let slice = 0; slice < 20; slice++) await Promise.resolve();
+  for (const id of some) {
+    if (what === 'revoked') lessor.revoke(id, () => {});
+    else void lessor.renew(id);
+  }
+  await clock.runTurns();
+  const short = ids.filter((id) => ttlOf(id) === 10);
+  expect(Math.max(...short.map((id) => lessor.lookup(id)?.remainingTtl ?? 0))).toBeLessThan(100);
+});
