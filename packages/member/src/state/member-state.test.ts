@@ -1,6 +1,7 @@
 import { Database, type DatabaseCopy } from '@quorate/bbolt';
-import type { Disk } from '@quorate/ports';
-import { expect, it } from 'vitest';
+import { Lessor } from '@quorate/lease';
+import { type Disk, pause } from '@quorate/ports';
+import { expect, it, vi } from 'vitest';
 import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
 import { ConsistentIndex } from './consistent-index.ts';
 
@@ -68,4 +69,30 @@ it('a copy that waits for a hung disk contains the entries that it says, even if
   using transaction = database.beginRead();
   inside.restore(transaction);
   expect(inside.index).toBe(copy.index);
+});
+
+it('a received database keeps its own index while its leases are read', async () => {
+  const cluster = await TestCluster.started(1);
+  const [only] = cluster.members as [TestMember];
+  const { state } = only.member;
+  const copy = await cluster.finish(state.copy());
+  await save(copy.database, only.disk, '/data/received');
+  // A missing bucket is created at once, which makes a commit due.
+  const received = await Database.open({ disk: only.disk, path: '/data/received' });
+  const change = received.beginWrite();
+  change.deleteBucket('alarm');
+  await cluster.finish(change.commit());
+  await cluster.finish(received.close());
+  await only.put('a', '1');
+
+  const { read } = Lessor;
+  const inside = new ConsistentIndex();
+  using _slowly = vi.spyOn(Lessor, 'read').mockImplementation(async (backend, ...rest) => {
+    await pause(cluster.clock, 1_000);
+    inside.restore(backend);
+    return read(backend, ...rest);
+  });
+  await cluster.finish(state.replace(path, () => only.disk.rename('/data/received', path)));
+  expect(inside.index).toBe(copy.index);
+  await cluster.finish(state.backend.forceCommit());
 });

@@ -310,14 +310,17 @@ export class MemberState {
     const keys = checked?.keys ?? new RestoredKeys();
     const database = await openDatabase(path, this.#options, checked?.scan ?? keys, this.damage);
     const restored = new ConsistentIndex();
-    const [backend, leases] = await closedOnError(database, async () => {
+    const [backend, leases, allowCommits] = await closedOnError(database, async () => {
       await this.#options.failpoints?.hit('applyAfterOpenSnapshot');
       const opened = openBackend(database, this.consistentIndex, this.#options, this.#delegate);
       restored.restore(opened);
-      return [opened, await Lessor.read(opened, this.lessor.minTtlSeconds, this.store.sharing)] as const;
+      // A commit meanwhile would give it the index of the old database.
+      const allowCommits = opened.beginChange();
+      return [opened, await Lessor.read(opened, this.lessor.minTtlSeconds, this.store.sharing), allowCommits] as const;
     });
     this.#replacedIndex = this.consistentIndex.index;
     Object.assign(this.consistentIndex, { index: restored.index, term: restored.term, confState: restored.confState });
+    allowCommits();
     this.#backend = backend;
     this.#attach(backend);
     this.lessor.restore(backend, leases);
