@@ -24,6 +24,14 @@ export class EventLoopMetrics implements MetricGroup {
   constructor(logger: Logger, collectingMsSince: (sinceMs: number) => number) {
     const delayMicros = createHistogram();
     const [counts, seconds] = [{ ...this.harmful }, { ...this.harmful }];
+    let line = { endedMs: 0, tookMs: 0 };
+    const log = (stall: Stall) => {
+      // Where a line blocks for as long as a stall, each would otherwise cause the next.
+      if (line.endedMs > stall.startedMs && line.tookMs >= stall.tookMs / 2) return;
+      const startedMs = performance.now();
+      logStall(logger, stall, collectingMsSince(stall.startedMs));
+      line = { endedMs: performance.now(), tookMs: performance.now() - startedMs };
+    };
     this.stop = watchStalls({
       ticked: (lateMs) => delayMicros.record(Math.max(1, Math.round(lateMs * 1_000))),
       stalled: (stall) => {
@@ -31,7 +39,7 @@ export class EventLoopMetrics implements MetricGroup {
         seconds[stall.cause] += stall.tookMs / 1_000;
         if (stall.tookMs >= harmfulMsMin) this.harmful[stall.cause]++;
         // Node reports collections only at the end of a turn.
-        setImmediate(() => logStall(logger, stall, collectingMsSince(stall.startedMs)));
+        setImmediate(() => log(stall));
       },
     });
     let [before, share] = [performance.eventLoopUtilization(), 0];
