@@ -41,12 +41,13 @@ it('a long turn is reported with its length, its stack and the recent work, and 
 
 it('slow reads are told from a process that did not run', () => {
   for (let count = 0; count < 200; count++, nowMs += 5) noteBlocked('db', nowMs, nowMs + 5);
+  noteBlocked('log', nowMs, nowMs + 2);
   tick();
   nowMs += 1_000;
   compute(50);
   tick();
   expect(stalls).toMatchObject([
-    { cause: 'disk', blocking: { calls: 200, ms: 1_000, path: 'db' } },
+    { cause: 'disk', blocking: { calls: 201, ms: 1_002, path: 'db' } },
     { cause: 'not-scheduled', cpuMs: 50 },
   ]);
 });

@@ -6,9 +6,9 @@ export interface Stall {
   /** `not-scheduled`: the thread neither ran nor was in a blocking call, so the system had stopped or starved it. */
   readonly cause: 'computing' | 'disk' | 'not-scheduled';
   readonly cpuMs: number;
-  /** The blocking calls in it: their number, their total time, and the file of the latest slow one. */
+  /** The blocking calls in it: their number, their total time, and the file of the slowest. */
   readonly blocking: { readonly calls: number; readonly ms: number; readonly path: string };
-  /** The functions that were running when the clock was first read during it, innermost first. */
+  /** The functions that were running at its slowest long call, or else at its first look at the clock. */
   readonly stack: readonly string[];
   /** Whether that was only at its end, so that the stack may be that of the next work. */
   readonly isStackLate: boolean;
@@ -45,6 +45,7 @@ let before = { atMs: 0, cpuMs: 0, idleMs: 0 };
 let blocking = { calls: 0, ms: 0, path: '' };
 let stack: string | undefined;
 let stackAtMs = 0;
+let slowestCallMs = slowCallMs;
 let sampleAtMs = Number.POSITIVE_INFINITY;
 
 /** Reports the stalls of this thread until the returned function is called. It does not keep the process alive. */
@@ -71,7 +72,11 @@ export function noteWork(name: string): void {
 export function noteBlocked(path: string, startedMs: number, nowMs: number): void {
   blocking.calls++;
   blocking.ms += nowMs - startedMs;
-  if (nowMs - startedMs > slowCallMs) blocking.path = path;
+  if (nowMs - startedMs > slowestCallMs) {
+    slowestCallMs = nowMs - startedMs;
+    blocking.path = path;
+    if (slowestCallMs >= lateMsMin && timer !== undefined) sampleAtMs = nowMs;
+  }
   noteTime(nowMs);
 }
 
@@ -99,6 +104,7 @@ function beginPeriod(now: typeof before): void {
   before = now;
   blocking = { calls: 0, ms: 0, path: '' };
   stack = undefined;
+  slowestCallMs = slowCallMs;
   sampleAtMs = now.atMs + tickMs + lateMsMin / 2;
   ticks++;
 }
@@ -126,7 +132,7 @@ function stallUntil(now: typeof before, lateMs: number): Stall {
     cpuMs,
     blocking,
     stack: names.slice(1).filter((name) => name !== 'noteBlocked'),
-    isStackLate: now.atMs - stackAtMs < lateMs / 10,
+    isStackLate: slowestCallMs < lateMsMin && now.atMs - stackAtMs < lateMs / 10,
     work: [...tickOfWork].filter(([, at]) => at >= ticks - 1).map(([name]) => name),
   };
 }

@@ -25,7 +25,9 @@ export async function runFreezes(program: string, options: BenchOptions, say: (l
   const report = (name: string, suffering: Suffering) => {
     const isMet = suffering.cpuMs <= turnCpuMsMax && suffering.elections === 0 && suffering.lostLeases === 0;
     results.push({ name, isMet, ...suffering });
-    say(`${name}: ${suffering.seconds.toFixed(1)} s, longest turn ${Math.round(suffering.cpuMs)} ms of CPU time`);
+    const { seconds, cpuMs, elections, lostLeases } = suffering;
+    const harm = `${elections} election(s), ${lostLeases} lost lease(s)`;
+    say(`${name}: ${seconds.toFixed(1)} s, longest turn ${Math.round(cpuMs)} ms of CPU time, ${harm}`);
     if (!isMet && suffering.stall !== undefined) say(`  ${JSON.stringify(suffering.stall)}`);
   };
   const setting = { program, keys: options.bulkKeys, directory, report };
