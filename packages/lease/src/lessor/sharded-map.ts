@@ -1,6 +1,8 @@
+const shardCount = 64;
+
 /** A prime, so that ids with a pattern spread as well. */
-const shardCount = 61;
-const idShardCount = BigInt(shardCount);
+const slotCount = 1021;
+const idSlotCount = BigInt(slotCount);
 
 /**
  * A map in many parts. A `Map` that grows or shrinks moves all its entries at once, which takes 0.2 s for a million.
@@ -42,8 +44,9 @@ export class ShardedMap<Key extends bigint | string, Value> {
   }
 
   #shardOf(key: Key): Map<Key, Value> {
-    const hash = typeof key === 'string' ? hashOf(key) : Math.abs(Number((key as bigint) % idShardCount));
-    return this.#shards[hash % shardCount] as Map<Key, Value>;
+    const hash = typeof key === 'string' ? hashOf(key) : Math.abs(Number((key as bigint) % idSlotCount));
+    // Shards of equal size would all grow in the same turn, so the last gets twice as many slots as the first.
+    return this.#shards[Math.floor(shardCount * Math.log2(1 + (hash % slotCount) / slotCount))] as Map<Key, Value>;
   }
 }
 
