@@ -3,6 +3,8 @@ import { alarmAlert, type Condition, instance, quantile, thresholds } from './co
 
 const percent = (share: number) => `${share * 100} %`;
 
+const defragmentAndDisarm = 'etcdctl defrag --cluster; etcdctl alarm disarm';
+
 /** What a member can run out of. */
 export const ofResources = {
   'disk-full': {
@@ -54,6 +56,11 @@ export const ofResources = {
       'delete-too': 'For more room, delete keys and then compact, or raise --quota-backend-bytes on every member.',
       guess:
         'Compact and defragment. If that frees too little, delete keys and then compact, or raise --quota-backend-bytes on every member.',
+      // For the log. Semicolons, because defragmenting fails while a member is down, and disarming works anyway.
+      'run-compact': `run etcdctl compaction --physical {revision}; ${defragmentAndDisarm}`,
+      'run-defragment': `run ${defragmentAndDisarm}`,
+      'run-delete': `delete keys that quoratectl usage shows, then run etcdctl compaction --physical REVISION; ${defragmentAndDisarm}`,
+      'run-usage': 'run quoratectl usage',
       'then-disarm': 'Then disarm the alarm.',
       disarm: 'There is room again, so disarm the alarm.',
     },

@@ -35,15 +35,18 @@ function reportNoSpace(state: MemberState, log: (fields: Record<string, string>)
   const sizes = { dbSize: state.sizeBytes, dbSizeInUse: state.sizeInUseBytes };
   const explain = (usage: CountedUsage) => {
     const { cause, advice, steps } = spaceAdvice({ ...usage, ...sizes }, { key: keyText, bytes: sizeText });
-    const compaction = `etcdctl compaction --physical ${steps[0] === 'delete' ? 'REVISION' : usage.revision}; `;
-    // Joined with semicolons, because defragmenting fails while a member is down, and the alarm can be disarmed anyway.
-    const commands = `${steps[0] === 'defragment' ? '' : compaction}etcdctl defrag --cluster; etcdctl alarm disarm`;
-    const first = steps[0] === 'delete' ? 'delete keys that quoratectl usage shows, then ' : '';
-    log({ cause, 'what-to-do': `${first}run ${commands} (${adviceOf(...advice)})` });
+    const [first = 'compact'] = steps;
+    const commands = adviceOf(
+      first === 'compact'
+        ? { key: 'database-full/run-compact', revision: `${usage.revision}` }
+        : `database-full/run-${first}`,
+    );
+    log({ cause, 'what-to-do': `${commands} (${adviceOf(...advice)})` });
   };
   const counted = state.store.usage();
   // Counting fails only when the member stops.
-  if (counted instanceof Promise) counted.then(explain, () => log({ 'what-to-do': 'run quoratectl usage' }));
+  if (counted instanceof Promise)
+    counted.then(explain, () => log({ 'what-to-do': adviceOf('database-full/run-usage') }));
   else explain(counted);
 }
 
