@@ -169,6 +169,8 @@ export function leaderOf(members: readonly MemberView[]): MemberView | undefined
 
 /** Whether a member takes part in Raft, as far as the others tell: it leads them, or is connected to one of them. */
 export function isInCluster({ id }: MemberView, { members }: ClusterView): boolean {
+  // A member reports that new connections fail only while the old ones work.
+  if (members.some(({ start }) => start?.problems.some(({ peerId }) => peerId === id))) return true;
   const links = members
     .flatMap((member) => samplesOf(member, 'etcd_network_active_peers'))
     .filter(({ labels }) => labels.Remote === id);

@@ -6,6 +6,8 @@ import { stopAnswersOf } from './stop-answers.ts';
 
 interface Trouble {
   readonly isDown?: boolean;
+  /** Whether it runs, although our connections are refused. */
+  readonly isWalled?: boolean;
   readonly isLearner?: boolean;
   /** How many readings of its metrics lack the entry that the check commits. */
   readonly lateFor?: number;
@@ -29,7 +31,8 @@ async function check(...troubles: Trouble[]) {
   let raftIndex = troubles[0]?.isLoaded ? '9' : '10';
   const source: ClusterSource = {
     async call<Answer>(path: string, _request: object, id = '1') {
-      if (troubles[Number(id) - 1]?.isDown) throw new Error('connection refused');
+      const { isDown, isWalled } = troubles[Number(id) - 1] ?? {};
+      if (isDown || isWalled) throw new Error('connection refused');
       if (path === 'maintenance/alarm' && !commits) throw new Error('timed out');
       if (path === 'maintenance/alarm') raftIndex = '11';
       const build = troubles[Number(id) - 1]?.build;
@@ -76,6 +79,8 @@ const problem = (check: string, peer_id?: string) => ({
   start: () => ({ problems: [{ check, text: 'broken', peer_id }] }),
 });
 const syncs = (count: number) => ({ build: '0.2.3', metrics: `etcd_disk_wal_fsync_duration_seconds_count ${count}` });
+const walled = { isWalled: true };
+const mute = { metrics: new Error('404') };
 const etcd = { build: 'etcd' };
 const short = { metrics: 'quorate_memory_is_short 1' };
 const stalled = (seconds: number) => `quorate_disk_stalled_seconds{file="database"} ${seconds}`;
@@ -100,6 +105,21 @@ it.each<[string, Trouble[], string, string[]]>([
   ['one runs 0.2, has applied the entry, and finishes no sync', [{}, {}, syncs(7)], 'nny', ['member-behind']],
   ['one runs 0.2 without syncs', [{}, {}, syncs(0)], '??y', []],
   ['two are down', [{}, { isDown: true }, { isDown: true }], 'nyy', ['member-down']],
+  ['a firewall rejects us at two', [{}, walled, walled], '???', ['member-down']],
+  ['it does, and the first shows no links', [mute, walled, walled], 'nnn', ['member-down', 'unchecked']],
+  ['it does, and the first commits without links', [{ unreached: [2, 3] }, walled, walled], 'nnn', ['member-down']],
+  [
+    'it does, and only the start check shows the old connections',
+    [{ ...mute, ...problem('peers', '3') }, mute, walled],
+    '???',
+    ['member-down', 'cannot-restart', 'unchecked'],
+  ],
+  [
+    'one is down, and the database of another hangs',
+    [{}, { metrics: stalled(9) }, { isDown: true }],
+    'nny',
+    ['disk-hangs', 'member-down'],
+  ],
   [
     'one is down, and another has a full disk',
     [{}, { metrics: 'quorate_disk_free_bytes{file="log"} 500000' }, { isDown: true }],

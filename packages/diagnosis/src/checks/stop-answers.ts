@@ -10,7 +10,7 @@ import {
   votersOf,
 } from './cluster-view.ts';
 import { damageOf } from './damage-findings.ts';
-import { brokenLinksOf, isProbing, type Pair, pairsOf } from './links.ts';
+import { brokenLinksOf, isProbing, type Pair, pairsOf, reaches } from './links.ts';
 import { isDiskFull, isMemoryShort } from './machine-findings.ts';
 import { hangOf } from './progress-findings.ts';
 import { obstaclesToReturn, uncheckedOf } from './start-findings.ts';
@@ -123,13 +123,25 @@ function returnAnswerOf(member: MemberView, view: ClusterView): StopAnswer {
  * others commit without it: the next election may need it.
  */
 function isOut(member: MemberView, view: ClusterView): boolean {
-  const { status, isRefusing, keepsUp, error = '' } = member;
+  const { status, isRefusing, keepsUp } = member;
   if (member.apart) return false;
   const voters = votersOf(view.members);
   const storing = voters.filter((other) => other !== member && other.keepsUp && hangOf(other) === undefined);
   const isSpare = storing.length >= quorumOf(voters.length) && storing.some((each) => each === leaderOf(view.members));
   if (status !== undefined) return isSpare && status.leaderId === '0' && !keepsUp;
-  return !isRefusing && !isInCluster(member, view) && (isSpare || /connection refused|ECONNREFUSED/.test(error));
+  return !isRefusing && !isInCluster(member, view) && (isSpare || isDown(member, view));
+}
+
+/**
+ * A firewall may refuse new connections too. So the leader, or without one any member, must have lost its old ones, and
+ * no entry may have been committed with the help of members that we do not see.
+ */
+function isDown(member: MemberView, { members, hasCommitted }: ClusterView): boolean {
+  if (!/connection refused|ECONNREFUSED/.test(member.error ?? '')) return false;
+  const voters = votersOf(members);
+  if (hasCommitted && voters.filter(({ keepsUp }) => keepsUp).length < quorumOf(voters.length)) return false;
+  const leader = leaderOf(members);
+  return (leader ? [leader] : members).some((witness) => reaches(witness, member) === false);
 }
 
 /** Whether this many of the members all reach each other. */

@@ -15,7 +15,7 @@ export const ofQuorum = {
       'Start it, and check its log and its client URL. If its data is lost, replace it. If it is not wanted, remove it.',
     cases: {
       silent: 'Start it again. If its data is lost, replace it.',
-      'no-quorum': 'Start the missing members.',
+      'no-quorum': 'Start the missing members. If they run, look for a firewall between them and this machine.',
       hidden:
         'Check the advertised client URLs and their certificates. After a start, a member serves only once it has a leader.',
       unreachable: 'Check the client URLs that the members advertise, and the network.',
