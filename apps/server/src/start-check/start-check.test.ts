@@ -10,7 +10,10 @@ function started() {
   const clock = new VirtualClock();
   const world = { problems: [] as StartProblem[], runs: 0, takesMs: 0 };
   const warnings: string[] = [];
-  const logger: Logger = { ...silentLogger, warn: (message) => void warnings.push(message) };
+  const logger: Logger = {
+    ...silentLogger,
+    warn: (message, fields) => void warnings.push(`${message}: ${fields?.['what-to-do']}`),
+  };
   const rehearse = () => {
     const { problems } = world;
     world.runs++;
@@ -31,7 +34,10 @@ it('reports a problem that lasts, logs it once, and ends with the next check tha
   const { clock, world, warnings, ask, isRed } = started();
   world.problems = [broken];
   await clock.advance(120_000);
-  expect([isRed(), warnings]).toEqual([true, ['this member could not start again']]);
+  expect([isRed(), warnings]).toEqual([
+    true,
+    [expect.stringMatching(/^this member could not start again: Give it a valid/)],
+  ]);
   expect(await ask()).toEqual({ problems: [broken], isPending: false });
   world.problems = [];
   expect(await ask()).toEqual({ problems: [], isPending: false });

@@ -112,7 +112,7 @@ export class StartCheck implements MetricGroup {
       const fields = { check, ...(peerId && { 'remote-peer-id': peerId }), error: text };
       this.#logger.warn('this member could not start again', {
         ...fields,
-        advice: adviceOf(`cannot-restart/${check}`),
+        'what-to-do': adviceOf(`cannot-restart/${check}`),
       });
     }
     if (known.size > 0 && problems.length === 0) this.#logger.info('nothing keeps this member from starting again');

@@ -5,6 +5,7 @@ import { listenTcp } from '@quorate/grpc-server';
 import type { MemberState } from '@quorate/member';
 import type { HttpPeerTransport } from '@quorate/peer';
 import { silentLogger, splitList } from '@quorate/ports';
+import { readUrl } from '@quorate/ports/internal';
 import { tokenSettings } from '../auth/token-settings.ts';
 import { isSecure } from '../config/etcd-url.ts';
 import type { ConfigFile } from '../config/read-config.ts';
@@ -64,7 +65,9 @@ export class StartRehearsal {
   }
 
   async #configuration(): Promise<ServerConfig | undefined> {
-    const { configFile: file, transport } = this.#running;
+    const { configFile: file, config, transport } = this.#running;
+    if (!file && config.forceNewCluster && transport.peerCount > 0)
+      throw new Error('it runs with --force-new-cluster, so the same command would make it leave the others');
     const plan = file && (await this.#files.parse('configuration', [file.path], undefined, file.planWith));
     if (!file || !plan) return undefined;
     if (plan.action !== 'serve')
@@ -134,6 +137,7 @@ export class StartRehearsal {
 
   /** A socket keeps listening on an address that the machine has lost. */
   async #addresses(config: ServerConfig): Promise<void> {
+    this.#requireReachable(config);
     const urlsOf = (of: ServerConfig) =>
       [of.listenPeerUrls, of.listenClientUrls, of.listenClientHttpUrls, of.listenMetricsUrls].flat();
     const own = urlsOf(this.#running.config).map(({ port }) => port);
@@ -144,5 +148,17 @@ export class StartRehearsal {
       await listenTcp(server, { host, port: isOwn ? 0 : port });
       await once(server.close(), 'close');
     }
+  }
+
+  /** Throws if the peers call a port or scheme that the member would no longer serve. Behind NAT, it cannot tell. */
+  #requireReachable(config: ServerConfig): void {
+    const { transport, membership } = this.#running;
+    if (transport.peerCount === 0 || config.updatePeerUrls) return;
+    const stored = membership.get(transport.identity.memberId)?.peerUrls ?? [];
+    const called = stored.map((url) => readUrl(url)).filter((url) => typeof url !== 'string');
+    const fits = ({ listenPeerUrls }: ServerConfig) =>
+      listenPeerUrls.some(({ scheme, port }) => called.some((url) => url.scheme === scheme && url.port === port));
+    if (fits(this.#running.config) && !fits(config))
+      throw new Error(`it would no longer listen at ${stored.join(', ')}, where the other members call it`);
   }
 }

@@ -8,7 +8,8 @@ export const ofRestarts = {
     consequence: 'It runs on what it opened earlier, and would not return after a restart.',
     advice: 'Do not stop it. Repair what its log names, which needs no restart.',
     cases: {
-      configuration: 'Correct the configuration file before you stop the member.',
+      configuration:
+        'Correct the configuration file before you stop the member. If the cause is a flag, correct its unit or manifest and then restart it, because it cannot see those.',
       certificates:
         'Give it a valid certificate for its own addresses, with the key that belongs to it and the CA of the others. Members reload the files without a restart.',
       keys: 'Put the key file back or repair its file system, and let the user that runs the member read it.',
