@@ -71,7 +71,9 @@ function logStall(logger: Logger, stall: Stall, collectingMs: number): void {
   const level = tookMs >= harmfulMsMin ? 'warn' : 'info';
   const times = { took: duration(tookMs), 'cpu-time': duration(cpuMs) };
   if (cause === 'not-scheduled') {
-    logger[level]('the process was not scheduled', times);
+    // A starved process may have a long turn as well.
+    const ran = cpuMs < 100 ? {} : { 'gc-time': duration(collectingMs), requests: work, running: stack.join(' < ') };
+    logger[level]('the process was not scheduled', { ...times, ...ran });
     return;
   }
   logger[level]('a turn of the event loop took too long', {

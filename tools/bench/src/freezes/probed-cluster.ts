@@ -22,7 +22,7 @@ export interface Suffering extends LongestTurn {
   readonly lostLeases: number;
   readonly slowestPutMs: number;
   readonly seconds: number;
-  /** What the members have logged about their longest stall. */
+  /** What the members have logged about the stall with the most CPU time. */
   readonly stall: object | undefined;
 }
 
@@ -82,8 +82,9 @@ export class ProbedCluster implements AsyncDisposable {
     const turns = await Promise.all(this.members.map(longestTurnOf));
     const stalls = this.members
       .flatMap(({ log }, at) => log.parsed().slice(logged[at]))
-      .filter(({ msg }) => msg.includes('event loop'));
-    const msOf = ({ took }: Record<string, unknown>) => Number.parseFloat(`${took}`) * (/ms/.test(`${took}`) ? 1 : 1e3);
+      .filter(({ msg }) => /event loop|not scheduled/.test(msg));
+    const msOf = ({ 'cpu-time': took }: Record<string, unknown>) =>
+      Number.parseFloat(`${took}`) * (/ms/.test(`${took}`) ? 1 : 1e3);
     return {
       cpuMs: Math.max(...turns.map(({ cpuMs }) => cpuMs)),
       tookMs: Math.max(...turns.map(({ tookMs }) => tookMs)),
