@@ -76,6 +76,26 @@ describe('a wall clock', () => {
     await expect(cluster.restore({ atMs })).rejects.toMatchObject({ code: 'unreachable' });
   });
 
+  it.each([1, 10])('that is behind at a restart, and corrected after %i writes, spoils no time', async (writes) => {
+    const cluster = await LoggedCluster.create();
+    const { clock } = cluster;
+    const writer = cluster.start();
+    await cluster.write(10);
+    const [atMs, { content }] = [clock.wallMs(), cluster];
+    await cluster.write(10);
+    writer.stop();
+    const downMs = clock.wallMs() + minute;
+    await clock.advance(2 * minute);
+    clock.jumpWall(-hour);
+    cluster.restart();
+    cluster.start();
+    await cluster.write(writes);
+    clock.jumpWall(hour);
+    await cluster.write(10);
+    expect((await cluster.restore({ atMs })).content).toEqual(content);
+    await expect(cluster.restore({ atMs: downMs })).rejects.toMatchObject({ code: 'unreachable' });
+  });
+
   it('that is set back by a year still answers for an earlier time at which no writer ran', async () => {
     const cluster = await LoggedCluster.create();
     const { clock } = cluster;

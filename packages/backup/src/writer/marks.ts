@@ -14,6 +14,8 @@ interface Mark extends Position {
   readonly seenMs: number;
   /** How often the wall clock had been set by then. */
   readonly clockSteps: number;
+  /** Whether the wall clock had run on alone since the mark before. */
+  readonly followsPause: boolean;
 }
 
 /** Remembers which position was the newest at which time. etcd's records have no times of their own. */
@@ -22,6 +24,7 @@ export class Marks {
   #marks: Mark[] = [];
   #offsetMs = 0;
   #highestMs = 0;
+  #highestStoredMs = 0;
   #clockSteps = 0;
 
   constructor(clock: Pick<Clock, 'wallMs' | 'monotonicMs'>) {
@@ -41,7 +44,7 @@ export class Marks {
     this.#highestMs = Math.max(this.#highestMs, nowMs);
     // A source that is asked had the position before its response, and still had it after the request.
     const times = { fromMs: seen?.toMs ?? nowMs, toMs: seen?.fromMs ?? nowMs, seenMs, clockSteps: this.#clockSteps };
-    const mark = { revision, step, ...times };
+    const mark = { revision, step, ...times, followsPause: !isSteady && isPause };
     const last = this.#marks.at(-1);
     const order = last === undefined ? 1 : comparePositions(mark, last);
     if (last !== undefined && order === 0 && isSteady && Math.abs(mark.toMs - last.toMs) < clockSkewMsMax) {
@@ -76,6 +79,7 @@ export class Marks {
   /** The marks of a segment. They continue the last one that is stored, which another member may have made. */
   between(start: Position, end: Position, stored: TimeMark | undefined): TimeMark[] {
     const marks: TimeMark[] = stored === undefined ? [] : [{ ...stored, fromMs: lastMsOf(stored) }];
+    if (stored !== undefined) this.#highestStoredMs = Math.max(this.#highestStoredMs, lastMsOf(stored));
     // If this member still had an earlier position after the stored mark had ended, the other's clock was behind.
     const arrival = stored === undefined ? -1 : this.#marks.findIndex((mark) => !isBefore(mark, stored));
     const before = this.#marks[arrival - 1];
@@ -91,7 +95,10 @@ export class Marks {
       const { revision, step } = laterOf(start, mark);
       const previous = marks.at(-1);
       const previousMs = previous === undefined ? 0 : lastMsOf(previous);
+      // A clock that was behind at this writer's start is only known to be so by the marks of an earlier one.
+      const isCorrected = index > 0 && mark.followsPause && previousMs < this.#highestStoredMs - clockSkewMsMax;
       const isSet =
+        isCorrected ||
         (marks.length === 1 && isOtherClock) ||
         lastMsOf(mark) < previousMs - clockSkewMsMax ||
         mark.clockSteps !== (this.#marks[index - 1] ?? mark).clockSteps;
