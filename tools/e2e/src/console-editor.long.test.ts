@@ -82,6 +82,17 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
     await createInVain('/other');
   });
 
+  it('warns that a restored version loses its lease', async () => {
+    const { ID } = await gateway(member.endpoint, 'lease/grant', { TTL: 600 });
+    await gateway(member.endpoint, 'kv/put', { key: btoa('/leased'), value: btoa('old'), lease: ID });
+    await put(member.endpoint, '/leased', 'new');
+    await using window = await openConsole(member.endpoint, 'keys?key=/leased');
+    const { page } = window;
+    await button(page, 'History').click();
+    await button(page, 'Restore').click();
+    await page.getByRole('dialog').getByText('Leases are not restored').waitFor();
+  });
+
   it('grants the role that was chosen, also if its name ends with a space', async () => {
     await gateway(member.endpoint, 'auth/user/add', { name: 'ada', options: { no_password: true } });
     for (const name of ['ops', 'ops ']) await gateway(member.endpoint, 'auth/role/add', { name });

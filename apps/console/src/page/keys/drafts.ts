@@ -16,6 +16,8 @@ export interface Draft {
   readonly isReviewing: boolean;
   /** Whether somebody typed it. An earlier value that is about to be restored need not be kept. */
   readonly isTyped: boolean;
+  /** Whether the earlier version that it restores had a lease. */
+  readonly hadLease?: boolean;
   /** Who was logged in; `undefined` if the cluster needs no login. */
   readonly user: string | undefined;
 }

@@ -118,6 +118,11 @@ export function EditForm(props: EditFormProps) {
             </button>
           </p>
         )}
+        {draft.hadLease && base?.lease === undefined && (
+          <p class="finding warning" role="status">
+            Leases are not restored: this key had one, and will not expire.
+          </p>
+        )}
         {refusal !== undefined && (
           <p class="finding warning" role="status">
             {refusal}

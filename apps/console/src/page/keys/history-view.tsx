@@ -11,7 +11,7 @@ export interface HistoryViewProps {
   readonly name: Bytes;
   readonly current: KeyValue | undefined;
   /** `undefined` if the page is read-only. */
-  readonly onPutBack: ((value: Bytes) => void) | undefined;
+  readonly onPutBack: ((old: KeyValue) => void) | undefined;
 }
 
 /** Lists the versions of a key, and compares any two of them. */
@@ -101,7 +101,7 @@ export function HistoryView({ name, current, onPutBack }: HistoryViewProps) {
                   </td>
                   <td class="number">
                     {onPutBack && keyValue && revision !== current?.modRevision && (
-                      <button type="button" class="quiet" onClick={() => onPutBack(keyValue.value)}>
+                      <button type="button" class="quiet" onClick={() => onPutBack(keyValue)}>
                         Restore
                       </button>
                     )}

@@ -48,11 +48,12 @@ export function KeyDetail({ name, revision, onClose, onChange, isEditing, onEdit
     reload();
     onChange();
   };
-  const restore = async (original: Bytes) => {
+  const restore = async ({ value: original, lease }: KeyValue) => {
     const { text } = await editableText(original);
     const modRevision = keyValue?.modRevision ?? 0;
     const typedName = keyText(name);
-    keepDraft({ key: name, typedName, original, text, modRevision, isReviewing: true, isTyped: false });
+    const hadLease = lease !== undefined;
+    keepDraft({ key: name, typedName, original, text, modRevision, hadLease, isReviewing: true, isTyped: false });
     onEdit(true);
   };
   const canEdit = mayWriteKey(name) && revision === 0 && found !== undefined;
