@@ -255,6 +255,9 @@ function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMembe
     },
     onMemberChanged: (change, member) => {
       peers.follow(change, member);
+      // At its start, etcd 3.5 replays the changes of members since the last snapshot, and would drop a second learner.
+      const isSecondLearner = change.kind === 'add' && membership.list().filter((each) => each.isLearner).length > 1;
+      if (isSecondLearner && clusterStore.clusterVersion?.startsWith('3.5.')) snapshots.coverCurrentEntry();
       if (change.kind !== 'remove' || member.id !== basics.memberId) return;
       logger.warn('server has been removed from the cluster', { 'local-member-id': hexId(member.id) });
       // Gives the other members time to learn that the removal is committed.

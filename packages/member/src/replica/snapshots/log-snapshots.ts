@@ -51,6 +51,8 @@ export interface LogSnapshotsOptions
 export class LogSnapshots {
   readonly #options: LogSnapshotsOptions;
   #snapshotIndex: number;
+  /** An entry that the next snapshot must include, however short the log is. */
+  #wantedIndex = 0;
   /** Resolves with false if the current snapshot failed. */
   #running: Promise<boolean> | undefined;
 
@@ -70,7 +72,8 @@ export class LogSnapshots {
     lagging.applied(index - catchUpEntries);
     if (this.#running) return;
     const bytes = storage.bytesAfter(this.#snapshotIndex) - storage.bytesAfter(index);
-    if (index - this.#snapshotIndex <= snapshotEntries && bytes <= this.#bytesMax(limits.logBetweenSnapshots)) return;
+    const isLong = index - this.#snapshotIndex > snapshotEntries || bytes > this.#bytesMax(limits.logBetweenSnapshots);
+    if (!isLong && this.#wantedIndex <= this.#snapshotIndex) return;
     // The database that replaces a damaged one must reach the log, so the log must not move on while it is fetched.
     if (this.#options.state.damage.found && bytes <= this.#bytesMax(limits.retainedLogForSnapshot)) return;
     void this.#start();
@@ -83,6 +86,11 @@ export class LogSnapshots {
   async force(): Promise<boolean> {
     while (this.#running) await this.#running;
     return this.#start();
+  }
+
+  /** @internal Makes a snapshot due that includes the entry which is being applied. */
+  coverCurrentEntry(): void {
+    this.#wantedIndex = this.#options.state.consistentIndex.index + 1;
   }
 
   /** Called when a leader's snapshot was installed at this index. */

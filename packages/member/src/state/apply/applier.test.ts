@@ -7,6 +7,7 @@ import {
   type RequestOp,
   TxnRequest,
 } from '@quorate/protocol';
+import { validSnapshotRecords } from '@quorate/wal';
 import { expect, it } from 'vitest';
 import type { MemberOptions } from '../../replica/member-options.ts';
 import { memberOf, TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
@@ -54,6 +55,19 @@ it('no second learner is proposed beside etcd 3.5', async () => {
   cluster.network.entryKinds.set(3n, 'etcd');
   await addLearner(cluster, generous, 4n);
   await expect(addLearner(cluster, generous, 5n)).rejects.toMatchObject({ code: 'too-many-learners' });
+});
+
+it('under a held 3.5, a snapshot keeps that etcd from replaying and refusing a second learner', async () => {
+  const [cluster, first] = await started({}, { learnersMax: 2, holdsClusterVersion: true });
+  const recordedLearners = async () => {
+    await cluster.clock.advance(1_000);
+    const logs = await Promise.all(cluster.running.map(({ disk }) => validSnapshotRecords(disk, '/data/member/wal')));
+    return logs.map((records) => records.at(-1)?.confState?.learners ?? []);
+  };
+  await addLearner(cluster, first, 4n);
+  expect(await recordedLearners()).toEqual([[], [], []]);
+  await addLearner(cluster, first, 5n);
+  expect(await recordedLearners()).toEqual(Array(3).fill([4n, 5n]));
 });
 
 it('members with different election timeouts store the same lease', async () => {
