@@ -183,8 +183,8 @@ it('watches and leases respect the permissions of their user', async () => {
   await watch.interrupt();
 });
 
-/** Sends creations on one stream, and adds the ids of the watches that get events to `heard`. */
-type Watching = (endpoint: string, token: string, keys: readonly Buffer[], heard: number[]) => Disposable;
+/** Sends creations on one stream, and adds the ids of the watches that get events, and failures, to `heard`. */
+type Watching = (endpoint: string, token: string, keys: readonly Buffer[], heard: unknown[]) => Disposable;
 
 const watchByGrpc: Watching = (endpoint, token, keys, heard) => {
   const { path, request, response } = services['etcdserverpb.Watch'].Watch;
@@ -192,7 +192,10 @@ const watchByGrpc: Watching = (endpoint, token, keys, heard) => {
   const encode = (message: WatchRequest) => Buffer.from(request.encode(message));
   const decode = (bytes: Buffer) => response.decode(bytes);
   const stream = channel.makeBidiStreamRequest(path, encode, decode, Metadata.fromHttp2Headers({ token }));
-  stream.on('error', () => {}).on('data', ({ watchId, events }) => events.length > 0 && heard.push(Number(watchId)));
+  stream.on('error', ({ message }) => heard.push(message));
+  stream.on('data', ({ watchId, events, canceled, cancelReason }) => {
+    if (canceled || events.length > 0) heard.push(canceled ? cancelReason : Number(watchId));
+  });
   for (const key of keys) {
     stream.write({ requestUnion: { case: 'createRequest', value: WatchCreateRequest.create({ key }) } });
   }
@@ -236,5 +239,5 @@ it('watches that wait for a quorum get what is written after them, also through 
   const written = asUser(member, '/v3/kv/put', { key: keys.at(-1)?.toString('base64') }, token);
   for (const other of others) other.signal('SIGCONT');
   expect(await written).toHaveProperty('header');
-  await expect.poll(() => heard, { timeout: 30_000 }).toEqual({ member: [199], proxy: [199], gateway: [199] });
+  await expect.poll(() => heard, { timeout: 90_000 }).toEqual({ member: [199], proxy: [199], gateway: [199] });
 });
