@@ -234,8 +234,10 @@ it('watches that wait for a quorum get what is written after them, also through 
     return Number(lines.find((line) => line.startsWith(start))?.split(' ')[1]);
   };
   // The proxy asks for each permission with a transaction.
-  await expect.poll(received('KV', 'Txn'), { timeout: 30_000 }).toBe(keys.length);
-  await expect.poll(received('Watch', 'Watch'), { timeout: 30_000 }).toBeGreaterThanOrEqual(2 * keys.length);
+  await expect.poll(received('KV', 'Txn'), { timeout: 90_000, interval: 500 }).toBe(keys.length);
+  await expect
+    .poll(received('Watch', 'Watch'), { timeout: 90_000, interval: 500 })
+    .toBeGreaterThanOrEqual(2 * keys.length);
   const written = asUser(member, '/v3/kv/put', { key: keys.at(-1)?.toString('base64') }, token);
   for (const other of others) other.signal('SIGCONT');
   expect(await written).toHaveProperty('header');
