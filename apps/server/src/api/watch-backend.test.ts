@@ -63,7 +63,14 @@ function open(isEnabled = true) {
   const source = backend.open(sink as unknown as WatchSink, call);
   let nextId = 0n;
   return {
-    ...{ apply, addUser, grant, revoke, requireRead, barriers, token, told },
+    apply,
+    addUser,
+    grant,
+    revoke,
+    requireRead,
+    barriers,
+    token,
+    told,
     permit: () => backend.permit?.(keysOf('a'), call),
     watch: (key: string) => source.add({ watchId: nextId++, ...keysOf(key) } as unknown as WatcherOptions),
     deliver: () => store.sink?.events(0n, 2, []),

@@ -42,8 +42,8 @@ export async function settingsOf({ tokens }: GoPlan, { folder }: GoFiles): Promi
 export const etcdOf = ({ holdsVersion }: GoPlan): Program => etcdProgram(holdsVersion ? '3.5' : '3.7');
 
 /**
- * Runs a plan's programs on a cluster of three while its faults happen. With etcd, there is no proxy: a program must see
- * through ours what it sees at etcd's first member.
+ * Runs a plan's programs on a cluster of three while its faults happen. With etcd, there is no proxy: a program must
+ * see through ours what it sees at etcd's first member.
  */
 export class GoHistory {
   readonly #cluster: Cluster;

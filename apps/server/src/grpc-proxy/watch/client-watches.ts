@@ -71,7 +71,7 @@ async function permit(
   }
 }
 
-/** A member or the quorum is lost. A client that opens its stream again may then fail to log in, and lose all watches. */
+/** A member or the quorum is lost. A client that reopens its stream then may fail to log in, and lose its watches. */
 function isWorthWaiting(error: RpcError): boolean {
   return error instanceof NoAnswerError || meaningOf(error).startsWith('request-timed-out');
 }
