@@ -11,7 +11,8 @@ if (major < 22 || (major === 22 && minor < 15) || (major === 23 && minor < 8)) {
   process.exit(1);
 }
 
-// Passwords are checked in Node's thread pool, which starts at its first use. Older Nodes have used it to load this file.
+// Passwords are checked in Node's thread pool, which starts at its first use. Older Nodes have used it to load this
+// file.
 if (major >= 26) {
   const threads = process.getBuiltinModule('node:os').availableParallelism() + 1;
   process.env.UV_THREADPOOL_SIZE ??= String(Math.min(64, Math.max(4, threads)));

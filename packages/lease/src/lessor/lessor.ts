@@ -319,8 +319,8 @@ export class Lessor implements LeaseKeeper {
   }
 
   /**
-   * Begins to watch the leases, the earliest first. Meanwhile they can be renewed and looked up as ever, and only expire
-   * late.
+   * Begins to watch the leases, the earliest first. Meanwhile they can be renewed and looked up as ever, and only
+   * expire late.
    */
   *#takeOver(term: Term): Generator<void, void> {
     const byDeadline = (a: Lease, b: Lease) => a.deadlineIn(term) - b.deadlineIn(term);

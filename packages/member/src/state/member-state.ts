@@ -146,7 +146,6 @@ export class MemberState {
     const lessorOptions: LessorOptions = {
       backend,
       clock,
-      sharing,
       minTtlSeconds: minTtlSeconds(options),
       ...(options.leaseCheckpointSeconds ? { checkpointIntervalSeconds: options.leaseCheckpointSeconds } : {}),
       onExpired: (ids) => delegate.expired(ids),
@@ -154,7 +153,7 @@ export class MemberState {
       usesCheckpoints: () => delegate.usesCheckpoints?.() ?? true,
       ...(options.failpoints ? { failpoints: options.failpoints } : {}),
     };
-    const lessor = new Lessor(lessorOptions, leases);
+    const lessor = new Lessor({ ...lessorOptions, sharing }, leases);
     const { compactionBatchMax, compactionPauseMs, deletionBatchMax, failpoints } = options;
     const storeOptions = {
       backend,
