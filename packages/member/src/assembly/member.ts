@@ -66,7 +66,7 @@ export class Member extends Replica {
       },
     );
     const scrubber = scrubBytesPerSecond ? new Scrubber(booted.state, clock, logger, scrubBytesPerSecond) : undefined;
-    lifecycle.run('started', {
+    lifecycle.runTasks('started', {
       damageResponse,
       scrubber,
       selfPromotion: new SelfPromotion({ ...changing, isHealthy }),

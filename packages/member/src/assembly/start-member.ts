@@ -110,8 +110,8 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
     onRefused: fail,
   });
   // These ask the others at their stored URLs.
-  lifecycle.run(urlUpdate?.isUnderWay ? 'serving' : 'started', { corruption, backups });
-  lifecycle.run('started', {
+  lifecycle.runTasks(urlUpdate?.isUnderWay ? 'serving' : 'started', { corruption, backups });
+  lifecycle.runTasks('started', {
     origin,
     urlUpdate,
     autoCompactor: autoCompactor(settings, member, clock, log.named('compaction/auto-compactor.ts')),

@@ -45,8 +45,17 @@ export class Lifecycle {
   }
 
   /** Adds tasks that run from this status on, until the member has stopped or failed. */
-  run(from: Status, tasks: { readonly [Name in TaskName]?: Task | undefined }): void {
-    for (const task of Object.values(tasks)) if (task) this.#tasks.push({ from, task });
+  run(from: Status, ...tasks: (Task | undefined)[]): void {
+    for (const task of tasks) if (task) this.#tasks.push({ from, task });
+  }
+
+  /**
+   * The same for the member's own tasks, each of which needs a name.
+   *
+   * @internal
+   */
+  runTasks(from: Status, tasks: { readonly [Name in TaskName]?: Task | undefined }): void {
+    this.run(from, ...Object.values(tasks));
   }
 
   /** Starts or stops the tasks of a status. Returns false if the member is there already, or beyond. */

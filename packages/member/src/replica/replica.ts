@@ -91,8 +91,8 @@ export abstract class Replica {
     this.databaseNotes = recovery;
     this.agreement = new Agreement(parts.state, options.clock, recovery);
     lifecycle.halt = () => this.#halt();
-    lifecycle.run('started', { version: parts.version });
-    lifecycle.run('published', { roles: { start: () => parts.roles.start(() => lifecycle.isAt('stopped')) } });
+    lifecycle.runTasks('started', { version: parts.version });
+    lifecycle.runTasks('published', { roles: { start: () => parts.roles.start(() => lifecycle.isAt('stopped')) } });
   }
 
   /** Starts to take part in the cluster. */

@@ -2,7 +2,7 @@ import { PutRequest, services, WatchCreateRequest } from '@quorate/protocol';
 import { LoadError } from '../load/load-result.ts';
 import type { Connection } from './connection.ts';
 import { ProbedCluster } from './probed-cluster.ts';
-import type { Setting } from './run-freezes.ts';
+import type { Setting } from './setting.ts';
 import { buildSlowDisk, evict, mountSlowDisk, type SlowDisk } from './slow-disk.ts';
 
 const { Txn, DeleteRange } = services['etcdserverpb.KV'];

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { services } from '@quorate/protocol';
 import { LoadError } from '../load/load-result.ts';
 import { ProbedCluster } from './probed-cluster.ts';
-import type { Setting } from './run-freezes.ts';
+import type { Setting } from './setting.ts';
 
 /** The default size at which a log is rotated. */
 const logBytes = 100 * 1024 * 1024;

@@ -10,13 +10,6 @@ import type { Suffering } from './probed-cluster.ts';
 /** The most CPU time that a turn may take, in milliseconds. */
 const turnCpuMsMax = 100;
 
-export interface Setting {
-  readonly program: string;
-  readonly keys: number;
-  readonly directory: string;
-  report(name: string, suffering: Suffering): void;
-}
-
 /** Runs everything that is known to freeze a member. Resolves with whether all cases stayed within the limits. */
 export async function runFreezes(program: string, options: BenchOptions, say: (line: string) => void) {
   const directory = mkdtempSync(resolve(options.directory, 'quorate-freezes-'));
