@@ -8,7 +8,7 @@ import { asModule, examplesIn } from './release/examples.ts';
 import { expectedFailures } from './release/expected-failures.ts';
 
 /** Newest first. */
-const releases = ['087f732f', 'bbbc766a', '890d8e86', '9b6601cf', 'e42e6d45', '861e032d'];
+const releases = ['c0e56734', '087f732f', 'bbbc766a', '890d8e86', '9b6601cf', 'e42e6d45', '861e032d'];
 
 /** The first version of the client that others wrote programs for, by its README. */
 const firstClient = '6a0c57c7e34a1bed96d0e68a22e5fd45e8ccab41';
@@ -25,7 +25,7 @@ function unexpected(failures: Failures): readonly string[] {
   });
 }
 
-describe.each(hasManyCases ? releases : releases.slice(0, 1))('release %s', { timeout: 60 * minutes }, (release) => {
+describe.each(hasManyCases ? releases : releases.slice(0, 2))('release %s', { timeout: 60 * minutes }, (release) => {
   let earlier: EarlierTests;
   beforeAll(() => {
     earlier = new EarlierTests(release);
