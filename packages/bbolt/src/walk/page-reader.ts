@@ -13,6 +13,8 @@ const blockBytesMin = 256 * 1024;
  * many updates hardly any two leaves are neighbours in the file.
  */
 const readsMax = 64;
+/** On a slow disk, more would leave none of the pool's four threads to commits and the reads of clients. */
+const slowReadsMax = 3;
 /** Maximum gap of unneeded pages that is read along to save a call. */
 export const gapPagesMax = 16;
 
@@ -182,8 +184,7 @@ export class PageReader {
     const readRest = async () => {
       for (const item of rest) await read(item);
     };
-    // On a slow disk, many reads would keep commits and the reads of clients waiting for a thread.
-    const readers = Math.min(items.length, this.#file?.isSlow ? 1 : readsMax);
+    const readers = Math.min(items.length, this.#file?.isSlow ? slowReadsMax : readsMax);
     const results = await Promise.allSettled(Array.from({ length: readers }, readRest));
     for (const result of results) if (result.status === 'rejected') throw result.reason;
   }
