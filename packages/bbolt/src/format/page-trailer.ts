@@ -35,6 +35,37 @@ export function sealPage(
   return bytes;
 }
 
+/** For each length of a page: how its CRC changes with each bit of its first word. */
+const changesByLength = new Map<number, Uint32Array>();
+
+function changesOfFirstWord(length: number): Uint32Array {
+  const known = changesByLength.get(length);
+  if (known !== undefined) return known;
+  const bytes = new Uint8Array(length);
+  const words = new Uint32Array(bytes.buffer);
+  const ofZeros = crcBeforeTrailer(bytes);
+  const changes = new Uint32Array(32).map((_, bit) => {
+    words[0] = 1 << bit;
+    return crcBeforeTrailer(bytes) ^ ofZeros;
+  });
+  changesByLength.set(length, changes);
+  return changes;
+}
+
+/**
+ * Changes the id of a sealed page without reading its content again. A CRC is linear, so a bit changes it in the same
+ * way whatever the other bits are. Both ids must be below 2³².
+ */
+export function renumberSealed(words: Uint32Array, id: number): void {
+  const changes = changesOfFirstWord(words.byteLength);
+  let crc = words[words.length - 1] as number;
+  for (let bits = (words[0] as number) ^ id, bit = 0; bits !== 0; bits >>>= 1, bit++) {
+    if (bits & 1) crc ^= changes[bit] as number;
+  }
+  words[0] = id;
+  words[words.length - 1] = crc;
+}
+
 /** Whether a page, given as its words, ends like one that we wrote. */
 export function hasTrailer(words: Uint32Array): boolean {
   return words[words.length - 2] === magic;

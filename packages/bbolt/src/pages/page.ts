@@ -14,6 +14,7 @@ import {
   checkTrailer,
   hasTrailer,
   isBitFlippedIn,
+  renumberSealed,
   sealPage,
   trailerBytes,
 } from '../format/page-trailer.ts';
@@ -56,6 +57,8 @@ export class Page {
   #id: number;
   /** Set by `place` and `validate`. */
   #checksum = 0;
+  /** Set by `sealAhead`. */
+  #isSealedAhead = false;
   readonly bytes: Uint8Array<ArrayBuffer>;
   readonly words: Uint32Array<ArrayBuffer>;
   readonly isLeaf: boolean;
@@ -95,17 +98,33 @@ export class Page {
     return this.#id;
   }
 
+  /**
+   * Does most of the work of `place` and `checksumForParent` for a leaf without buckets. One request can fill ten
+   * thousand leaves over many turns, but their commit takes a single one.
+   */
+  sealAhead(): void {
+    if (!this.isLeaf || this.span !== 1) return;
+    for (let index = 0; index < this.count; index++) if (this.isBucket(index)) return;
+    sealPage(this.bytes, this.words);
+    this.#isSealedAhead = true;
+  }
+
   /** Gives a page that was encoded without an id its place in the file, and its trailer. */
   place(id: number): void {
     this.#id = id;
-    this.words[0] = id;
-    this.words[1] = id / 0x1_0000_0000;
-    sealPage(this.bytes, this.words);
+    if (this.#isSealedAhead && id < 0x1_0000_0000) {
+      renumberSealed(this.words, id);
+    } else {
+      this.words[0] = id;
+      this.words[1] = id / 0x1_0000_0000;
+      sealPage(this.bytes, this.words);
+    }
     this.#checksum = word(this.words, this.words.length - 1) || 1;
   }
 
   /** What its parent stores for it: its checksum, or 0 if it lacks one for a page that it refers to. */
   checksumForParent(): number {
+    if (this.#isSealedAhead) return this.#checksum;
     for (let index = 0; index < this.count; index++) {
       if (this.isLeaf ? this.isBucket(index) && this.#lacksRootChecksum(index) : this.childChecksum(index) === 0)
         return 0;

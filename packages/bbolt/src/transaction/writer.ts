@@ -50,7 +50,11 @@ export class Writer implements WriteTransaction {
       pageSize: store.pageSize,
       isOpen: true,
       freed: this.#freed,
-      encode: (node) => this.#encode(node),
+      encode: (node) => {
+        const page = this.#encode(node);
+        page.sealAhead();
+        return page;
+      },
     };
     this.root = new WritableBucket(
       new WritableTree(this.#context, topRoot(this.#base)),
