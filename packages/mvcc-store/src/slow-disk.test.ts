@@ -1,7 +1,7 @@
 import { Database } from '@quorate/bbolt';
 import { type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
 import { SimulatedDisk } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { Listener } from './testdata/listener.ts';
 import { put, range } from './testdata/requests.ts';
 import { openTestStore, settle } from './testdata/test-store.ts';
@@ -59,6 +59,20 @@ it('nothing waits for the disk while a watcher is caught up with previous values
   await clock.runUntil(() => hub.counts.slowWatchers === 0, 60_000);
   expect(hub.counts.events).toBe(1000);
   expect(disk.slowReads).toBeLessThan(20);
+});
+
+it.each([
+  [3, 0],
+  [keys, 1],
+])('the previous values of %i deleted keys have the file read ahead %i time(s)', async (count, times) => {
+  const { store, clock } = await openOnSlowDisk('x'.repeat(200));
+  const fetch = vi.spyOn(store.backend, 'fetch');
+  const startRevision = store.deleteKeys(Array.from({ length: count }, (_, i) => `key${(i * 2_311) % keys}`));
+  const hub = new WatchHub({ store, clock });
+  new Listener(hub).watch(1, 'key', 'kez', { startRevision, prevKv: true });
+  await clock.runUntil(() => hub.counts.slowWatchers === 0, 60_000);
+  expect(hub.counts.events).toBe(count);
+  expect(fetch.mock.calls.filter(([, { readsAhead }]) => readsAhead)).toHaveLength(times);
 });
 
 it('nothing waits for the disk while history is removed', async () => {

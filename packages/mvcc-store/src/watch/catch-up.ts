@@ -1,4 +1,4 @@
-import { knob } from '@quorate/ports';
+import { type Clock, knob } from '@quorate/ports';
 import { limits } from '@quorate/sharing';
 import { keyTextOf } from '../history/record-reader.ts';
 import type { Store } from '../store/store.ts';
@@ -36,7 +36,7 @@ export class HistorySection {
   /** Number of watchers that have taken their events. */
   #served = 0;
 
-  constructor(store: Store, watchers: readonly Watcher[]) {
+  constructor(store: Store, clock: Clock, watchers: readonly Watcher[]) {
     this.#store = store;
     this.#bytesMax = store.sharing.bytesMax(limits.history);
     this.watchers = watchers;
@@ -47,7 +47,7 @@ export class HistorySection {
       this.#keys?.add(watcher.start);
       first = Math.min(first, watcher.nextRevision);
     }
-    this.#reader = new HistoryReader(store, this.#index, first);
+    this.#reader = new HistoryReader(store, clock, this.#index, first);
     this.#end = Math.min(store.revision, first + watchSectionRevisions.max - 1);
   }
 

@@ -1,4 +1,4 @@
-import { knob, mark } from '@quorate/ports';
+import { type Clock, knob, mark } from '@quorate/ports';
 import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol';
 import { keyOf, keyTextOf } from '../history/record-reader.ts';
 import { encodeDeleted } from '../state/key-value.ts';
@@ -28,12 +28,13 @@ export class HistoryReader {
   readonly keyAt: KeyAt;
   readonly close: () => void;
   readonly #store: Store;
+  readonly #clock: Clock;
   readonly #state: StoreState;
   readonly #watchers: WatcherIndex;
   /** For how many records the previous versions have been fetched. */
   #fetchedRecords = Number.POSITIVE_INFINITY;
 
-  constructor(store: Store, watchers: WatcherIndex, revision: number, sub = 0) {
+  constructor(store: Store, clock: Clock, watchers: WatcherIndex, revision: number, sub = 0) {
     const { state } = store;
     const floor = state.compactRevision;
     this.revision = revision;
@@ -42,6 +43,7 @@ export class HistoryReader {
     this.keyAt = (key, at) => state.readKeyAt(key, at, true, floor);
     this.close = state.pins.pin(revision - 1);
     this.#store = store;
+    this.#clock = clock;
     this.#state = state;
     this.#watchers = watchers;
   }
@@ -52,7 +54,13 @@ export class HistoryReader {
     await this.#state.fetchRecords(revisionKey(this.revision, this.sub));
     if (!backend.isSlow || this.#watchers.previousCount === 0) return;
     const keys = this.#nextPreviousVersions();
-    if (keys.length > 0) await backend.fetch('key', { keys, isTransient: true });
+    if (keys.length === 0) return;
+    const fetched = backend.fetch('key', { keys, isTransient: true });
+    // Each previous version may be on a page of its own.
+    const records = this.#state.recordCounts.of(this.revision) - this.sub;
+    const { processBytes } = this.#store.sharing;
+    if (fetched) this.#state.readAheadFor(records * backend.database.pageSize, processBytes, this.#clock.monotonicMs());
+    await fetched;
   }
 
   /** They are anywhere in the file. Read one in each step, they would come more slowly than new events. */

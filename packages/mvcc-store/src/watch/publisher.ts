@@ -80,7 +80,7 @@ export class Publisher {
     const gathered = this.#delivery === undefined ? this.#gatherSome(revision, changes) : 0;
     if (gathered < changes.length) {
       mark('changes are published over several turns');
-      this.#backlog = new HistoryReader(this.#store, this.#watchers, revision, gathered);
+      this.#backlog = new HistoryReader(this.#store, this.#clock, this.#watchers, revision, gathered);
       this.busy ??= this.#work();
     } else if (this.gatheredEvents > 0 && !this.#flushIsDue) {
       this.#flushIsDue = true;

@@ -257,7 +257,7 @@ export class WatchHub {
     if (!this.#section?.watchers.some((watcher) => this.#behind.has(watcher))) {
       const watchers = this.#takeForPass();
       this.#section?.finish();
-      this.#section = watchers.length > 0 ? new HistorySection(this.#store, watchers) : undefined;
+      this.#section = watchers.length > 0 ? new HistorySection(this.#store, this.#clock, watchers) : undefined;
     }
     if (this.#section === undefined || this.#readPast(this.#section)) return;
     if (this.#section !== undefined && !this.#deliverHistory(this.#section)) this.#section = undefined;
