@@ -12,11 +12,12 @@ const idOf = async (member: MemberProcess) =>
   (await call<{ header: { member_id: string } }>(member, 'maintenance/status')).header.member_id;
 
 /** Stops a member, removes it, and adds it again with an empty data directory. */
-async function replace(member: MemberProcess, members: readonly MemberProcess[]): Promise<void> {
+async function replace(member: MemberProcess, members: readonly MemberProcess[], afterRemoval?: () => unknown) {
   const [through = member] = members.filter((each) => each !== member);
   const id = await idOf(member);
   await member.stop();
   await eventually('removal', () => call(through, 'cluster/member/remove', { ID: id }));
+  await afterRemoval?.();
   await member.wipe();
   await eventually('addition', () => call(through, 'cluster/member/add', { peerURLs: [member.peerUrl] }));
   member.start(members, 'existing');
@@ -91,8 +92,10 @@ export const ofData: readonly Fault[] = [
       await call(a, 'maintenance/alarm', { action: 'ACTIVATE', memberID: await idOf(c), alarm: 'CORRUPT' });
       await signals.raised(/The data of m3 differs.*disarm/);
       await signals.canStopOnly(c);
-      await replace(c, [a, b, c]);
-      await eventually('disarming', async () => (await signals.ctl('alarm', 'disarm')).status === 0);
+      // Under the alarm, no write can show that it has returned from its restart.
+      await eventually('return of m3', () => idOf(c));
+      const isDisarmed = async () => (await signals.ctl('alarm', 'disarm')).status === 0;
+      await replace(c, [a, b, c], () => eventually('disarming', isDisarmed));
     },
   },
   {
