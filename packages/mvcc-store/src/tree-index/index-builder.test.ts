@@ -1,6 +1,7 @@
 import { SeededRandom } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { IndexBuilder } from './index-builder.ts';
+import { KeyEntries } from './key-entries.ts';
 import type { TreeIndex } from './tree-index.ts';
 
 const bytes = (text: string) => Buffer.from(text, 'latin1');
@@ -98,4 +99,19 @@ it('every key has its whole history, as if it had been written one revision at a
   expect(index.count(new Uint8Array(0), undefined, 60_000).keys).toBe(index.live);
   for (const slices = index.compact(70_000); slices.next().done !== true; );
   expect(keysOf(index)).toHaveLength(index.live);
+});
+
+it('no slice builds more than a part of the tree', () => {
+  const builder = new IndexBuilder();
+  const count = 60_000;
+  for (let at = 0; at < count; at++) builder.add(bytes(`${at}`.padStart(5)), 0, 5, at + 2, 0, false, at + 2, 1, 9);
+  const setLeaf = vi.spyOn(KeyEntries.prototype, 'setLeaf');
+  onTestFinished(() => setLeaf.mockRestore());
+  const placed: number[] = [];
+  for (let slices = builder.build(), isDone = false; !isDone; setLeaf.mockClear()) {
+    isDone = slices.next().done === true;
+    placed.push(setLeaf.mock.calls.length);
+  }
+  expect(placed.reduce((sum, entries) => sum + entries)).toBe(count);
+  expect(Math.max(...placed)).toBeLessThan(count / 2);
 });

@@ -62,7 +62,7 @@ export class IndexBuilder {
       if (entry > 0) entries[count++] = entry;
       else this.#join(entries[count - 1] as number, -entry);
     }
-    return new TreeIndex(keys, new OrderedTree(keys, entries.subarray(0, count)), this.#hints);
+    return new TreeIndex(keys, yield* OrderedTree.of(keys, entries.subarray(0, count)), this.#hints);
   }
 
   /** Joins two entries with the same key, the second of which has the later revisions. */

@@ -5,6 +5,8 @@ import { RecordMemory } from './record-memory.ts';
 
 /** Entries in a leaf and children in a branch when a tree is built, with room for keys that are added later. */
 const builtShare = 3 / 4;
+/** Building this many leaves takes a few milliseconds. */
+const leavesPerSlice = 100;
 
 /** A leaf is its list of entries. Reaching a separate one would be another miss in the processor's cache. */
 class Leaf extends KeyList {
@@ -76,11 +78,19 @@ export class OrderedTree {
   #looked = 0;
   #looksMax = 0;
 
-  /** `sorted` are the entries to begin with, in key order. */
-  constructor(keys: KeyEntries, sorted: Int32Array = new Int32Array(0)) {
+  constructor(keys: KeyEntries) {
     this.#keys = keys;
-    this.#size = sorted.length;
-    this.#root = sorted.length > 0 ? this.#build(sorted) : this.#newLeaf([]);
+    this.#root = this.#newLeaf([]);
+  }
+
+  /** Builds a tree of entries that are in key order, in slices. */
+  static *of(keys: KeyEntries, sorted: Int32Array): Generator<void, OrderedTree> {
+    const tree = new OrderedTree(keys);
+    if (sorted.length === 0) return tree;
+    tree.#freeLeaf(tree.#root as Leaf);
+    tree.#root = yield* tree.#build(sorted);
+    tree.#size = sorted.length;
+    return tree;
   }
 
   /** Number of entries, including those of deleted keys. */
@@ -221,7 +231,7 @@ export class OrderedTree {
     return count;
   }
 
-  #build(sorted: Int32Array): Leaf | Branch {
+  *#build(sorted: Int32Array): Generator<void, Leaf | Branch> {
     let nodes: (Leaf | Branch)[] = [];
     let lowest: number[] = [];
     let previous: Leaf | undefined;
@@ -234,6 +244,7 @@ export class OrderedTree {
       previous = leaf;
       nodes.push(leaf);
       lowest.push(from === 0 ? 0 : this.#keys.createBound(sorted[from] as number));
+      if (nodes.length % leavesPerSlice === 0) yield;
     }
     while (nodes.length > 1) {
       const branches: Branch[] = [];
@@ -364,10 +375,14 @@ export class OrderedTree {
     }
     if (leaf.previous !== undefined) leaf.previous.next = leaf.next;
     if (leaf.next !== undefined) leaf.next.previous = leaf.previous;
+    this.#freeLeaf(leaf);
+    this.#removeChild(parent, index);
+  }
+
+  #freeLeaf(leaf: Leaf): void {
     leaf.free();
     this.#leaves[leaf.number] = undefined;
     this.#freeNumbers.push(leaf.number);
-    this.#removeChild(parent, index);
   }
 
   #removeChild(branch: Branch, index: number): void {

@@ -21,7 +21,7 @@ interface Group {
  * Each pass orders a group by the next four bytes in which its keys differ, and groups that are still equal get another
  * pass. For the engine's native sort, these bytes are the upper half of a 64-bit number, and the entry's position the
  * lower half. It visits no keys, so this is several times as fast as sorting with a comparison. Works in slices; the
- * longest one is the first pass, which takes about a tenth of a second for a million keys.
+ * longest one is the first sort, which takes about a tenth of a second for a million keys.
  */
 export function* sortByKey(keys: KeyEntries, entries: Int32Array): Generator<void, void> {
   const pairs = new Pairs(entries.length);
@@ -29,9 +29,13 @@ export function* sortByKey(keys: KeyEntries, entries: Int32Array): Generator<voi
   let sorted = 0;
   for (let group = groups.pop(); group !== undefined; group = groups.pop()) {
     const { from, to } = group;
+    const isLarge = to - from >= indexSortEntries.max;
     const word = firstDifference(keys, entries, group);
+    if (isLarge) yield;
     const isEnd = !pairs.fill(keys, entries, from, to, word);
+    if (isLarge) yield;
     pairs.sort(to - from);
+    if (isLarge) yield;
     pairs.reorder(entries, from, to);
     sorted += to - from;
     if (sorted >= indexSortEntries.max) {
