@@ -77,7 +77,9 @@ export class Publisher {
     if (this.#hasGatheredEnough) this.flush();
     this.#seenRevision = revision;
     if (this.#watchers.size === 0 || this.#backlog !== undefined) return;
-    const gathered = this.#delivery === undefined ? this.#gatherSome(revision, changes) : 0;
+    // The commit of a large revision follows in this turn, which is work enough.
+    const beginsNow = this.#delivery === undefined && changes.length <= watchStepRecords.max;
+    const gathered = beginsNow ? this.#gatherSome(revision, changes) : 0;
     if (gathered < changes.length) {
       mark('changes are published over several turns');
       this.#backlog = new HistoryReader(this.#store, this.#clock, this.#watchers, revision, gathered);
