@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { PutRequest, services, WatchCreateRequest } from '@quorate/protocol';
 import { LoadError } from '../load/load-result.ts';
 import type { Connection } from './connection.ts';
@@ -95,9 +96,11 @@ async function watch(connection: Connection, prefix: string, startRevision: numb
   return async (count: number) => {
     const { value: response = Buffer.alloc(0) } = await responses.next();
     await responses.return();
-    // Decoding a million events would keep this process from renewing its leases.
+    // Decoding a million events, or counting them without a pause, would keep this process from renewing its leases.
     let found = 0;
-    for (let at = response.indexOf(value); at >= 0; at = response.indexOf(value, at + value.length)) found++;
+    for (let at = response.indexOf(value); at >= 0; at = response.indexOf(value, at + value.length)) {
+      if (++found % 10_000 === 0) await setImmediate();
+    }
     if (found !== count) throw new LoadError(`a watcher got ${found} previous values instead of ${count}`);
   };
 }

@@ -1,4 +1,5 @@
 import { connect } from 'node:net';
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { services } from '@quorate/protocol';
@@ -20,6 +21,8 @@ const leaderMsMax = 120_000;
 export interface Suffering extends LongestTurn {
   readonly elections: number;
   readonly lostLeases: number;
+  /** The longest turn of the benchmark itself, in which it renews no lease. */
+  readonly ownTurnMs: number;
   readonly slowestPutMs: number;
   readonly seconds: number;
   /** What the members have logged about the stall with the most CPU time. */
@@ -61,6 +64,8 @@ export class ProbedCluster implements AsyncDisposable {
     const before = await leaderOf(this.members);
     using putter = new Connection(this.members[before.at]?.endpoint ?? '');
     let isRunning = true;
+    const ownTurns = monitorEventLoopDelay();
+    ownTurns.enable();
     const ids: bigint[] = [];
     for (const _ of this.members) ids.push((await putter.call(LeaseGrant, { ttl: leaseSeconds })).id);
     const holders = this.members.map(({ endpoint }, at) => isLeaseKept(endpoint, ids[at] ?? 0n, () => isRunning));
@@ -79,6 +84,7 @@ export class ProbedCluster implements AsyncDisposable {
     await sleep(2_000);
     isRunning = false;
     const lostLeases = (await Promise.all(holders)).filter((isKept) => !isKept).length;
+    ownTurns.disable();
     const turns = await Promise.all(this.members.map(longestTurnOf));
     const stalls = this.members
       .flatMap(({ log }, at) => log.parsed().slice(logged[at]))
@@ -90,6 +96,7 @@ export class ProbedCluster implements AsyncDisposable {
       tookMs: Math.max(...turns.map(({ tookMs }) => tookMs)),
       elections: (await leaderOf(this.members)).term - before.term,
       lostLeases,
+      ownTurnMs: ownTurns.max / 1e6,
       slowestPutMs: await putting,
       seconds,
       stall: stalls.sort((a, b) => msOf(b) - msOf(a))[0],

@@ -21,6 +21,7 @@ export async function runFreezes(program: string, options: BenchOptions, say: (l
     const { seconds, cpuMs, elections, lostLeases } = suffering;
     const harm = `${elections} election(s), ${lostLeases} lost lease(s)`;
     say(`${name}: ${seconds.toFixed(1)} s, longest turn ${Math.round(cpuMs)} ms of CPU time, ${harm}`);
+    if (lostLeases > 0) say(`  the benchmark's own longest turn took ${Math.round(suffering.ownTurnMs)} ms`);
     if (!isMet && suffering.stall !== undefined) say(`  ${JSON.stringify(suffering.stall)}`);
   };
   const setting = { program, keys: options.bulkKeys, directory, report };
