@@ -1,6 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { NodeClock } from './node-clock.ts';
-import { noteBlocked, noteWork, type Stall, watchStalls } from './stall-watch.ts';
+import type { Stall } from './stall-watch.ts';
+
+// A process has one watch, and a member of an earlier test may still use it.
+vi.resetModules();
+const { NodeClock } = await import('./node-clock.ts');
+const { noteBlocked, noteWork, watchStalls } = await import('./stall-watch.ts');
 
 let [nowMs, cpuMs] = [0, 0];
 let stalls: Stall[] = [];

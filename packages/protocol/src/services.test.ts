@@ -6,7 +6,7 @@ const all = [...methods.values()];
 
 it('every rpc is there as the .proto files have it', () => {
   expect(Object.keys(services)).toHaveLength(15);
-  expect(all).toHaveLength(64);
+  expect(all).toHaveLength(65);
   for (const method of all) {
     const declared = reflection.lookupService(method.service).methods[method.name];
     declared?.resolve();

@@ -45,7 +45,7 @@ it('an error in a write fails its request, also if the caller is identified late
   const pipeline = mockPipeline({ write });
   pipeline.identity.of = async () => nobody;
   const backend = createKvBackend(pipeline, new VirtualClock(), silentLogger);
-  const call = { peer: {} } as Call;
+  const call = { method: {}, peer: {} } as Call;
   const put = new Promise((respond, fail) =>
     backend.put(PutRequest.create(), new Uint8Array(), call, { respond, fail }),
   );

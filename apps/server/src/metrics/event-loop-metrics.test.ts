@@ -1,6 +1,9 @@
 import type { Logger } from '@quorate/ports';
 import { expect, it, vi } from 'vitest';
-import { EventLoopMetrics } from './event-loop-metrics.ts';
+
+// A process has one watch for stalls, and a member of an earlier test may still use it.
+vi.resetModules();
+const { EventLoopMetrics } = await import('./event-loop-metrics.ts');
 
 it('a log that blocks does not keep the thread stalled with lines about its own stalls', () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'setImmediate'] });

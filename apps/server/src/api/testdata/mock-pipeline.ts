@@ -6,7 +6,7 @@ import { Pipeline } from '../pipeline.ts';
 
 export const pass = (): void => {};
 
-export const call = { header: () => undefined, peer: {} } as unknown as Call;
+export const call = { method: {}, header: () => undefined, peer: {} } as unknown as Call;
 
 /** The real pipeline on a member that has only these parts. Authentication is off unless they say otherwise. */
 export function mockPipeline({ state, ...parts }: { state?: object; [part: string]: unknown }): Pipeline {
