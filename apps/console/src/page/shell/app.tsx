@@ -1,10 +1,9 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { ClientsPage } from '../clients/clients-page.tsx';
 import { ClusterPage } from '../cluster/cluster-page.tsx';
 import { lostSinceMs } from '../gateway/connection.ts';
 import { endedLogin, needs, session } from '../gateway/session.ts';
-import { KeysPage } from '../keys/keys-page.tsx';
-import { LivePage } from '../live/live-page.tsx';
+// Drafts must end with a logout on any page.
+import '../keys/drafts.ts';
 import { Problem } from '../parts/parts.tsx';
 import { ownRights, useOwnRights } from '../users/own-rights.ts';
 import { mayEdit } from './access.ts';
@@ -24,7 +23,10 @@ function lazy(load: () => Promise<{ readonly Content: Page }>): Page {
   };
 }
 
+const KeysPage = lazy(async () => ({ Content: (await import('../keys/keys-page.tsx')).KeysPage }));
 const UsagePage = lazy(async () => ({ Content: (await import('../usage/usage-page.tsx')).UsagePage }));
+const LivePage = lazy(async () => ({ Content: (await import('../live/live-page.tsx')).LivePage }));
+const ClientsPage = lazy(async () => ({ Content: (await import('../clients/clients-page.tsx')).ClientsPage }));
 const LeasesPage = lazy(async () => ({ Content: (await import('../leases/leases-page.tsx')).LeasesPage }));
 const UsersPage = lazy(async () => ({ Content: (await import('../users/users-page.tsx')).UsersPage }));
 const BackupsPage = lazy(async () => ({ Content: (await import('../backups/backups-page.tsx')).BackupsPage }));
