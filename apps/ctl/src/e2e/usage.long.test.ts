@@ -90,7 +90,7 @@ it('a member, its snapshot and etcd give the same counts, and a user sees only r
   expect(await run(ours, 'usage')).toMatchObject({ code: 1, stdout: '' });
 }, 120_000);
 
-it('counts a large etcd in a snapshot, unless that shows keys which the user does not see', async () => {
+it('reads a large etcd in a snapshot, unless that shows keys which the user does not see', async () => {
   await using etcd = await MemberProcess.single({ kind: 'etcd', flags: ['--bcrypt-cost=4', '--unsafe-no-fsync'] });
   await using proxy = await startProxy('grpc-proxy', [`--endpoints=${etcd.endpoint}`, '--namespace=jobs/']);
   await using client = new EtcdClient({ endpoints: etcd.endpoint, callTimeoutMs: 60_000 });
@@ -98,6 +98,11 @@ it('counts a large etcd in a snapshot, unless that shows keys which the user doe
   await client.kv.put('jobs/own/state', 'x');
   expect(await counts(etcd)).toMatchObject({ total: { keys: 3, versions: 71 } });
   expect(await counts(etcd, 'none/')).toMatchObject({ revision: 72 });
+  await client.kv.put('own/state', 'a');
+  await client.kv.delete('own/state');
+  await client.kv.put('own/state', 'b');
+  const history = 'revision 73: version 1\na\nrevision 74: deleted\nrevision 75: version 1\nb\n';
+  expect(await run(etcd, 'history', 'own/state')).toMatchObject({ stdout: history });
   expect(await (await fetch(`${etcd.endpoint}/metrics`)).text()).toMatch(/^etcd_debugging_mvcc_events_total 0$/m);
   expect(await counts(proxy)).toMatchObject({ total: { keys: 1, prefixes: [{ name: 'own/' }] } });
   await addReader(etcd);

@@ -1,16 +1,26 @@
 import { stat } from 'node:fs/promises';
 import { Database } from '@quorate/bbolt';
+import type { WatchEvent } from '@quorate/client';
 import type { UsageCounters } from '@quorate/ctl';
 import { CtlError, exitCode, systemReason } from '@quorate/ctl/extend';
 import { RestoredKeys } from '@quorate/mvcc-store';
 import { NodeClock, NodeDisk } from '@quorate/node-ports';
+import { assert } from '@quorate/ports';
 import { KeyValue, revisionKey } from '@quorate/protocol';
 import { readCompactMarks } from '@quorate/protocol/internal';
 import { databasePath } from '../database/open-database.ts';
 import { usageOfIndex } from './usage-of-index.ts';
 
+export interface IndexedFile extends Awaited<ReturnType<UsageCounters['openFile']>> {
+  readonly revision: number;
+  /** Undefined if all keys are deleted. */
+  firstKey(): Pick<KeyValue, 'key' | 'modRevision'> | undefined;
+  /** Oldest first. */
+  changes(key: Uint8Array): WatchEvent[];
+}
+
 /** Opens a snapshot, a database or the database in a data directory, and reads its index. Nothing is written. */
-export const openUsageFile: UsageCounters['openFile'] = async (given) => {
+export async function openUsageFile(given: string): Promise<IndexedFile> {
   const path = (await statOf(given)).isDirectory() ? databasePath(given) : given;
   await statOf(path);
   const restored = new RestoredKeys();
@@ -19,12 +29,21 @@ export const openUsageFile: UsageCounters['openFile'] = async (given) => {
     throw new CtlError(exitCode.error, `${path} is in use by a running member`, 'Ask the member: leave out --file.');
   });
   const index = await restored.buildIndex(new NodeClock());
+  const { entries } = index;
+  using transaction = database.beginRead();
+  const { finished = 0 } = readCompactMarks(transaction);
+  const revision = Math.max(restored.revision, finished);
+  const versionAt = (main: number, sub: number) => {
+    using reader = database.beginRead();
+    const kv = reader.get('key', revisionKey(main, sub));
+    assert(kv !== undefined, 'the database has every version that its index has');
+    return KeyValue.decode(Uint8Array.from(kv));
+  };
   return {
+    revision,
     usage(request) {
-      using transaction = database.beginRead();
-      const { finished = 0 } = readCompactMarks(transaction);
       return {
-        ...usageOfIndex(index, Math.max(restored.revision, finished), request),
+        ...usageOfIndex(index, revision, request),
         compactRevision: finished,
         dbSize: database.sizeBytes(),
         dbSizeInUse: database.sizeInUseBytes(),
@@ -32,14 +51,27 @@ export const openUsageFile: UsageCounters['openFile'] = async (given) => {
     },
     value(key) {
       const entry = index.findAlive(key);
-      if (entry === 0) return undefined;
-      using transaction = database.beginRead();
-      const kv = transaction.get('key', revisionKey(index.entries.main(entry), index.entries.sub(entry)));
-      return kv && KeyValue.decode(Uint8Array.from(kv)).value;
+      return entry === 0 ? undefined : versionAt(entries.main(entry), entries.sub(entry)).value;
+    },
+    firstKey() {
+      let first: ReturnType<IndexedFile['firstKey']>;
+      index.visit(Uint8Array.of(0), undefined, (entry) => {
+        if (!entries.isDeleted(entry)) first = { key: entries.key(entry), modRevision: entries.main(entry) };
+        return first === undefined;
+      });
+      return first;
+    },
+    changes(key) {
+      const entry = index.find(key);
+      return Array.from({ length: entry === 0 ? 0 : entries.count(entry) }, (_, position) => {
+        const change = { key, prevKv: undefined, revision: entries.mainAt(entry, position) };
+        if (entries.isTombstoneAt(entry, position)) return { type: 'delete', ...change };
+        return { type: 'put', ...change, kv: versionAt(change.revision, entries.subAt(entry, position)) };
+      });
     },
     [Symbol.asyncDispose]: () => database.close(),
   };
-};
+}
 
 function statOf(path: string) {
   return stat(path).catch((error) => {

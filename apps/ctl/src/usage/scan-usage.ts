@@ -5,20 +5,14 @@ import { pastChanges } from '@quorate/ctl/extend';
 import { IndexBuilder } from '@quorate/mvcc-store/internal';
 import { KeyValue } from '@quorate/protocol';
 import { allAtOnce } from '@quorate/sharing';
+import { usageInSnapshot } from './in-snapshot.ts';
 import { usageOfIndex } from './usage-of-index.ts';
-import { usageOfSnapshot } from './usage-of-snapshot.ts';
 
 /** The first attempt finds the revision of the last compaction. Each further compaction ends another one. */
 const attemptsMax = 4;
 
 /** Keys per request. etcd holds a whole page in memory, and values can have a megabyte. */
 const pageSize = 500;
-
-/**
- * A larger etcd is counted in a snapshot if possible. Its writes wait while it reads its history for a watch, and while
- * it counts the keys beyond a page.
- */
-const scannedBytesMax = 64 * 1024 ** 2;
 
 /**
  * Counts through etcd's API: reads the keys as they were at the last compaction, and watches all changes since. Only
@@ -28,7 +22,7 @@ export const scanUsage: UsageCounters['scan'] = async (client, request, ranges, 
   // Some versions of etcd tell their size only to administrators.
   const status = await client.maintenance.status({ signal }).catch(() => undefined);
   const { dbSize = 0, dbSizeInUse = 0, dbSizeQuota = 0 } = status ?? {};
-  const copied = dbSizeInUse > scannedBytesMax && (await usageOfSnapshot(client, request, dbSize, signal));
+  const copied = await usageInSnapshot(client, request, signal);
   if (copied) return { ...copied, dbSize, dbSizeInUse, dbSizeQuota };
   let compactRevision = 0;
   for (let attempt = 1; ; attempt++) {

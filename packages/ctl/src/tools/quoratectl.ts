@@ -64,7 +64,7 @@ export function quoratectl(works: ProgramWorks): Tool {
             return { ...command, subcommands: [...(command.subcommands ?? []), endpointVersionCommand] };
           return command.name === 'del' ? delWithDryRun(command) : command;
         }),
-        ...grouped(keyValueGroup, ...keysCommands, diffCommand),
+        ...grouped(keyValueGroup, ...keysCommands(works.usage), diffCommand),
         ...grouped(
           maintenanceGroup,
           snapshotCommand([snapshotSaveCommand, snapshotStatusCommand, snapshotRestoreCommand, snapshotSalvageCommand]),

@@ -1,27 +1,28 @@
 import { CompactedError, type EtcdClient, isEtcdError, type WatchEvent } from '@quorate/client';
-import { Event, type KeyValue } from '@quorate/protocol';
+import { Event, type KeyValue, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { explainError } from '../../connection/explain-error.ts';
 import { pastChanges } from '../../connection/past-changes.ts';
-import { badArguments } from '../../ctl-error.ts';
+import { badArguments, isUnimplemented } from '../../ctl-error.ts';
 import type { CtlIo } from '../../ctl-io.ts';
 import { messageJson } from '../../format/message-json.ts';
 import { field, keyValueFields, untyped } from '../../printing/message-answer.ts';
 import { type Answer, print } from '../../printing/print.ts';
 import type { OutputPart } from '../../printing/text-writer.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
+import type { UsageCounters } from '../usage/usage-counters.ts';
 import { eventOf } from '../watch/follow-watch.ts';
 
 /** `history <key>`: prints the changes of a key, oldest first. */
-export async function history(context: CommandContext): Promise<void> {
+export async function history(context: CommandContext, loadCounters?: () => Promise<UsageCounters>): Promise<void> {
   const { args, flags, io } = context;
   const [key] = args;
   if (key === undefined || args.length > 1) throw badArguments('history takes one key');
   if (flags.isGiven('restore')) return await (await import('./restore-version.ts')).restoreVersion(context, key);
   using cluster = await Cluster.connect(context);
   try {
-    const changes = await changesOf(io, await cluster.client(), key);
+    const changes = await changesOf(io, cluster, key, loadCounters);
     if (changes.length === 0) {
       const { missingKey } = await import('./missing-key.ts');
       io.stderr.write(`${await missingKey(context, cluster, key)}\n`);
@@ -37,10 +38,21 @@ export async function history(context: CommandContext): Promise<void> {
 }
 
 /** Everything that the server still knows: what was left at the last compaction, and all changes since. */
-async function changesOf(io: CtlIo, client: EtcdClient, key: string): Promise<readonly WatchEvent[]> {
+async function changesOf(
+  io: CtlIo,
+  cluster: Cluster,
+  key: string,
+  loadCounters?: () => Promise<UsageCounters>,
+): Promise<readonly WatchEvent[]> {
   // The server looks through all changes of all keys.
   using _ = new ElapsedTime(io.stderr, 'searching');
   const signal = io.interrupted;
+  const client = await cluster.client();
+  const { Status } = services['quoratepb.Build'];
+  const isEtcd =
+    loadCounters && (await cluster.read(Status, Status.request.create()).then(() => false, isUnimplemented));
+  const copied = isEtcd && (await (await loadCounters()).changes?.(client, Buffer.from(key), signal));
+  if (copied) return copied;
   const { revision: latest } = await client.kv.range(key, { keysOnly: true, signal });
   try {
     return await changesFrom(client, key, 1, latest, signal);

@@ -1,8 +1,9 @@
 import { boolFlag, intFlag, stringFlag } from '../../arguments/flag-spec.ts';
 import type { CommandSpec } from '../../command-spec.ts';
+import type { UsageCounters } from '../usage/usage-counters.ts';
 
 /** Our own commands for people who look after keys. etcd's tools do not have them. */
-export const keysCommands: readonly CommandSpec[] = [
+export const keysCommands = (loadCounters?: () => Promise<UsageCounters>): readonly CommandSpec[] => [
   {
     name: 'edit',
     parameters: '<key>',
@@ -23,7 +24,10 @@ export const keysCommands: readonly CommandSpec[] = [
     ],
     completes: ['keys'],
     formats: ['fields', 'json', 'simple', 'yaml'],
-    load: async () => (await import('./history.ts')).history,
+    load: async () => {
+      const { history } = await import('./history.ts');
+      return (context) => history(context, loadCounters);
+    },
   },
   {
     name: 'import',

@@ -1,4 +1,4 @@
-import type { EtcdClient } from '@quorate/client';
+import type { EtcdClient, WatchEvent } from '@quorate/client';
 import type { KeyRange } from '@quorate/client/raw';
 import type { UsageRequest, UsageResponse } from '@quorate/protocol';
 
@@ -18,4 +18,10 @@ export interface UsageCounters {
     ranges: readonly KeyRange[],
     signal: AbortSignal,
   ): Promise<UsageResponse>;
+  /**
+   * Reads a key's history without making a large etcd's writes wait. Resolves with undefined if a watch has to do.
+   *
+   * @internal
+   */
+  changes?(client: EtcdClient, key: Uint8Array, signal: AbortSignal): Promise<readonly WatchEvent[] | undefined>;
 }
