@@ -28,7 +28,7 @@ const smallSlices: Readonly<Record<string, number>> = {
   defragmentPages: 4,
   deliveriesPerTurn: 10,
   encodedSliceBytes: 1_024,
-  fetchedKeys: 250,
+  fetchedKeys: 25,
   fetchedPages: 4,
   indexSliceEntries: 50,
   keptPreviousVersions: 10,
