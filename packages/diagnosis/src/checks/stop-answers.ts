@@ -106,7 +106,7 @@ function returnAnswerOf(member: MemberView, view: ClusterView): StopAnswer {
   const yes = { member, canStop: true, text: `${name} can be stopped now.` };
   const weakness = weaknessOf(member, view);
   if (weakness && !weakness.serves && !weakness.isUnknown) return yes;
-  const obstacles = obstaclesToReturn(member, view);
+  const obstacles = [...new Set(obstaclesToReturn(member, view))];
   if (obstacles.length > 0) {
     const text = `${name} would not return after a restart, although the others would go on: ${obstacles.join('; ')}.`;
     return { member, canStop: false, canReturn: false, text };
