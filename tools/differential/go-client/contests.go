@@ -49,17 +49,17 @@ func (p *program) newContender(s step, value string) *contender {
 			return err
 		}
 	}
+	// etcd's client deadlocks if a creation is refused just as the last other watcher of its stream closes. A contender
+	// creates its watch while the program goes on, so it has a stream of its own.
+	alone := onStream(opened.Ctx(), s.Name+value)
 	c.done = inBackground(func() {
 		// Its requests can fail in a fault, but its watch must not just end.
-		for c.err = c.acquire(p.onSharedStream(opened.Ctx())); c.err != nil && opened.Ctx().Err() == nil; {
+		for c.err = c.acquire(alone); c.err != nil && opened.Ctx().Err() == nil; {
 			if isFinal(c.err) || strings.HasPrefix(c.err.Error(), "lost watcher") {
 				return
 			}
-			if isStaleToken(c.err) {
-				p.stream.Add(1)
-			}
 			time.Sleep(200 * time.Millisecond)
-			c.err = c.acquire(p.onSharedStream(opened.Ctx()))
+			c.err = c.acquire(alone)
 		}
 	})
 	return c

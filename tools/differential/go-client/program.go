@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log"
+	"runtime/pprof"
 	"slices"
 	"strconv"
 	"strings"
@@ -104,6 +105,8 @@ func (p *program) await(what string, done, other <-chan struct{}) bool {
 	case <-other:
 	case <-time.After(patience):
 		p.see("waited in vain for %s", what)
+		// Shows whether the client waits for a response, for an event, or for itself.
+		pprof.Lookup("goroutine").WriteTo(log.Writer(), 1)
 		p.isStuck = true
 	}
 	return !p.isStuck
