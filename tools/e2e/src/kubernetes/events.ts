@@ -20,9 +20,9 @@ const [programs = '', work = ''] = process.argv.slice(2);
 
 using authority = new Authority();
 await using cluster = await Cluster.start([secured(authority), secured(authority), secured(authority)]);
-const files = authority.issue('client');
-using view = new ClusterView(clientCertificates(files));
-await using client = new EtcdClient({ endpoints: cluster.endpoints, tls: files });
+const tls = clientCertificates(authority.issue('client'));
+using view = new ClusterView(tls);
+await using client = new EtcdClient({ endpoints: cluster.endpoints, tls });
 const plane = await ControlPlane.start({ programs, work }, authority, cluster.endpoints, ['--event-ttl=40s']);
 const events = `${plane.api}/api/v1/namespaces/expiring/events`;
 const signal = AbortSignal.timeout(runMsMax);
@@ -36,7 +36,8 @@ async function create(name: string): Promise<void> {
 
 async function seeAllDeleted({ body }: Response): Promise<void> {
   const deleted = new Set<string>();
-  for await (const line of createInterface(Readable.from(body ?? []))) {
+  // The watch is cut off when the control plane stops. Until then, the loop throws what the stream reports.
+  for await (const line of createInterface(Readable.from(body ?? [])).on('error', () => {})) {
     const { type, object } = JSON.parse(line);
     assert.notEqual(type, 'ERROR', line);
     if (type !== 'DELETED') continue;
