@@ -1,6 +1,7 @@
 export { keyOf } from './history/record-reader.ts';
 export { largeAnswerInSlices } from './result/encode-response.ts';
 export { PackedVersions } from './result/packed-versions.ts';
+export { stateOf } from './state/store-state.ts';
 export { IndexBuilder } from './tree-index/index-builder.ts';
 export { KeyEntries } from './tree-index/key-entries.ts';
 export { keyBytes, keyText } from './tree-index/key-text.ts';

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { type Clock, type Failpoints, type Logger, silentLogger } from '@quorate/ports';
 import { hexId, MessageType, type PeerHandler, type RaftMessage, type SnapshotBody } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
-import { ForeignPeers } from './foreign-peers.ts';
+import { type ForeignPeer, ForeignPeers } from './foreign-peers.ts';
 import type { PeerHttp } from './http/peer-request.ts';
 import {
   announcedFingerprint,
@@ -50,7 +50,7 @@ export class HttpPeerTransport {
   /** Called for each request of a sender that names this cluster, but is no member here. */
   onStranger: ((id: bigint, urls: readonly string[]) => void) | undefined;
   /** @internal */
-  readonly foreignPeers: ForeignPeers;
+  readonly foreignPeers: { note(peer: ForeignPeer): void; list(): ForeignPeer[] };
   readonly #options: HttpPeerTransportOptions;
   readonly #peers = new Map<bigint, RemotePeer>();
   readonly #strangers = new Map<bigint, RemotePeer>();

@@ -89,18 +89,22 @@ export function deleteLease(backend: Backend, id: bigint): void {
   backend.delete('lease', recordKey(id));
 }
 
-/** All leases of a database. */
+/** All leases of a database, as callers see them. They only pass them on. */
 export interface StoredLeases {
-  readonly byId: ShardedMap<bigint, Lease>;
+  readonly byId: { readonly size: number };
   /** Their checksums, combined. */
   readonly digest: number;
+}
+
+export interface LeaseTable extends StoredLeases {
+  readonly byId: ShardedMap<bigint, Lease>;
 }
 
 /**
  * Reads the leases of a database that does not change meanwhile. TTLs below the minimum are raised, because the minimum
  * may have been lower when they were granted.
  */
-export function* readLeases(backend: Backend, minTtlSeconds: number): Generator<void, StoredLeases> {
+export function* readLeases(backend: Backend, minTtlSeconds: number): Generator<void, LeaseTable> {
   const byId = new ShardedMap<bigint, Lease>();
   let digest = 0;
   let cursor = backend.bucket('lease').cursor();

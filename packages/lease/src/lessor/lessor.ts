@@ -6,7 +6,7 @@ import { LeaseError } from '../lease-error.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { deadlineSpreader, Expiry } from './expiry.ts';
 import { KeyChecks, type RangeCheck } from './key-checks.ts';
-import { deleteLease, Lease, readLeases, type StoredLeases, saveLease, type Term } from './lease.ts';
+import { deleteLease, Lease, type LeaseTable, readLeases, type StoredLeases, saveLease, type Term } from './lease.ts';
 import type { Checkpoint, LeaseInfo, LessorOptions } from './lessor-options.ts';
 import { ShardedMap } from './sharded-map.ts';
 import { leaseSliceItems, sortSlices } from './sort-slices.ts';
@@ -59,7 +59,10 @@ export class Lessor implements LeaseKeeper {
   constructor(options: LessorOptions);
   /** @internal */
   constructor(options: LessorOptions, stored: StoredLeases);
-  constructor(options: LessorOptions, stored = allAtOnce(readLeases(options.backend, options.minTtlSeconds))) {
+  constructor(
+    options: LessorOptions,
+    stored: StoredLeases = allAtOnce(readLeases(options.backend, options.minTtlSeconds)),
+  ) {
     const { clock, minTtlSeconds, checkpointIntervalSeconds = checkpointIntervalSecondsDefault } = options;
     this.#clock = clock;
     this.#failpoints = options.failpoints;
@@ -68,7 +71,7 @@ export class Lessor implements LeaseKeeper {
     this.#checkpoints = new Checkpoints(checkpointIntervalSeconds, options);
     this.#sharing = options.sharing ?? new Sharing({ clock });
     this.#backend = options.backend;
-    this.#leases = stored.byId;
+    this.#leases = (stored as LeaseTable).byId;
     this.#digest = stored.digest;
   }
 
@@ -303,10 +306,10 @@ export class Lessor implements LeaseKeeper {
   restore(backend: Backend): void;
   /** @internal */
   restore(backend: Backend, stored: StoredLeases): void;
-  restore(backend: Backend, stored = allAtOnce(readLeases(backend, this.minTtlSeconds))): void {
+  restore(backend: Backend, stored: StoredLeases = allAtOnce(readLeases(backend, this.minTtlSeconds))): void {
     const wasPrimary = this.isPrimary;
     this.demote();
-    this.#leases = stored.byId;
+    this.#leases = (stored as LeaseTable).byId;
     this.#digest = stored.digest;
     this.#leaseByKey.clear();
     this.#backend = backend;

@@ -1,4 +1,4 @@
-import { recoveryAdvice } from '@quorate/ports';
+import { assert, recoveryAdvice } from '@quorate/ports';
 import { mainOf, revisionKey, revisionKeyBytes, subOf, writeRevisionKey } from '@quorate/protocol';
 import type { Backend } from '../backend/backend.ts';
 import type { WrittenSums } from '../hash/written-sums.ts';
@@ -57,6 +57,7 @@ export class StoreState {
   #readAheadMs = Number.NEGATIVE_INFINITY;
 
   constructor(backend: Backend, index: TreeIndex, valueCacheBytesMax: number) {
+    states.set(backend, this);
     this.backend = backend;
     this.index = index;
     this.values = new ValueCache(valueCacheBytesMax);
@@ -247,4 +248,13 @@ export class StoreState {
     this.backend.damageListener?.(error);
     return error;
   }
+}
+
+const states = new WeakMap<Backend, StoreState>();
+
+/** The state of a store's current database. As a member of `Store`, it would be part of the public API. */
+export function stateOf({ backend }: { readonly backend: Backend }): StoreState {
+  const state = states.get(backend);
+  assert(state !== undefined, "a store's backend has a state");
+  return state;
 }

@@ -88,11 +88,6 @@ export class Store {
     return new Store(options, sharing, keys, await loadIndex(options, keys, pace));
   }
 
-  /** @internal What belongs to the current database. A snapshot replaces it. */
-  get state(): StoreState {
-    return this.#state;
-  }
-
   get backend(): Backend {
     return this.#state.backend;
   }

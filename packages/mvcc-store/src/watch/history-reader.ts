@@ -2,7 +2,7 @@ import { type Clock, knob, mark } from '@quorate/ports';
 import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol';
 import { keyOf, keyTextOf } from '../history/record-reader.ts';
 import { encodeDeleted } from '../state/key-value.ts';
-import type { StoreState } from '../state/store-state.ts';
+import { type StoreState, stateOf } from '../state/store-state.ts';
 import { WorkSlice } from '../state/work-slice.ts';
 import type { Store } from '../store/store.ts';
 import { type KeyAt, WatchEvent } from './watch-event.ts';
@@ -35,7 +35,7 @@ export class HistoryReader {
   #fetchedRecords = Number.POSITIVE_INFINITY;
 
   constructor(store: Store, clock: Clock, watchers: WatcherIndex, revision: number, sub = 0) {
-    const { state } = store;
+    const state = stateOf(store);
     const floor = state.compactRevision;
     this.revision = revision;
     this.sub = sub;

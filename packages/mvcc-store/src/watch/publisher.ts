@@ -1,5 +1,6 @@
 import { type Clock, knob, mark } from '@quorate/ports';
 import { keyTextOf } from '../history/record-reader.ts';
+import { stateOf } from '../state/store-state.ts';
 import { WorkSlice } from '../state/work-slice.ts';
 import type { Store } from '../store/store.ts';
 import type { Change } from '../write/writing.ts';
@@ -168,7 +169,7 @@ export class Publisher {
   #gatherSome(revision: number, changes: readonly Change[]): number {
     const source = {
       keyAt: this.#keyAt,
-      slice: changes.length > 1 ? new WorkSlice(this.#store.state, watchStepRecords.max) : undefined,
+      slice: changes.length > 1 ? new WorkSlice(stateOf(this.#store), watchStepRecords.max) : undefined,
     };
     let gathered = 0;
     for (const change of changes) {
