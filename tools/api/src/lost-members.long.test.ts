@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { lostMembers } from './lost-members.ts';
+import { exposedClasses, lostMembers } from './lost-members.ts';
 import { memberGraph } from './member-graph.ts';
 
 function graphOf(code: string) {
@@ -49,4 +49,29 @@ it('finds new requirements of what callers pass or implement, but not of what th
     'x type Source.open(0) needs .more',
     'x.run(2).open() needs .more',
   ]);
+});
+
+it('finds unexported classes that have become reachable, but not those that a release has promised', () => {
+  const released = graphOf(`
+    declare class Promised { size: number }
+    export declare class Store { promised: Promised; plain: { size: number } }`);
+  const current = graphOf(`
+    declare class Renamed { size: number }
+    declare class Plain { size: number }
+    declare class Inner { size: number }
+    declare class Deep { inner(): Promise<Inner[]> }
+    declare class Private { size: number }
+    export declare class Added { size: number }
+    export declare class Store {
+      promised: Renamed; again: Renamed; plain: Plain; added: Added; private own: Private;
+      /** @internal */
+      deep: Deep | undefined;
+    }`);
+  expect(exposedClasses(released, current)).toEqual([
+    'x type Store.plain is the unexported Plain of index.ts',
+    'x type Store.deep is the unexported Deep of index.ts',
+    'x type Store.deep.inner() is the unexported Inner of index.ts',
+  ]);
+  expect(exposedClasses(current, current)).toEqual([]);
+  expect(lostMembers(current, graphOf(''))).toEqual(['x.Added', 'x type Added', 'x.Store', 'x type Store']);
 });

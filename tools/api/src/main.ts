@@ -2,7 +2,7 @@
 // new.
 //   --check    changes no file, and fails if anything differs
 //   --accept   also records lines that were removed or changed; what a release in `releases/` had must stay
-//   --release NAME [--from CHECKOUT]   records what programs can reach in a release
+//   --release NAME [--from CHECKOUT]   records what programs can reach in a release, in place of the one before
 
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { entryPoints } from './entry-points.ts';
 import { harmlessLosses } from './harmless-losses.ts';
 import { lostLines } from './lost-lines.ts';
-import { lostMembers } from './lost-members.ts';
+import { exposedClasses, lostMembers } from './lost-members.ts';
 import { memberGraph } from './member-graph.ts';
 import { programReport } from './program-report.ts';
 import { writeReports } from './write-reports.ts';
@@ -27,10 +27,38 @@ const { values: flags } = parseArgs({
 });
 const modules = entryPoints(resolve(flags.from ?? fileURLToPath(new URL('../../..', import.meta.url))));
 const members = memberGraph(modules);
+
+// Each release has kept all that the one before it had, so the newest stands for all of them.
 const releasesFolder = fileURLToPath(new URL('../releases', import.meta.url));
+const [releaseFile, ...others] = readdirSync(releasesFolder).map((name) => join(releasesFolder, name));
+if (releaseFile === undefined || others.length > 0) throw new Error(`${releasesFolder} must have exactly one file`);
+const released = readFileSync(releaseFile, 'utf8')
+  .trimEnd()
+  .split('\n')
+  .map((line) => JSON.parse(line));
+
+const broken = lostMembers(released, members).filter(
+  (path) => !Object.keys(harmlessLosses).some((start) => path.startsWith(start)),
+);
+if (broken.length > 0) {
+  console.error(`Programs can use these in an earlier release, and they are gone or need more than they did:
+  ${broken.join('\n  ')}
+Keep them, as thin aliases marked @deprecated if something replaces them, and make new fields and arguments optional.
+--accept does not cover this; see tools/api/src/harmless-losses.ts.`);
+}
+const exposed = exposedClasses(released, members);
+if (exposed.length > 0) {
+  console.error(`Programs can reach these classes, so the next release would have to keep all of their members:
+  ${exposed.join('\n  ')}
+Make the member private, or give it a type with only what its callers need. @internal hides nothing. Export a class only
+if programs are meant to use it. --accept does not cover this.`);
+}
+if (broken.length + exposed.length > 0) process.exit(1);
+
 if (flags.release !== undefined) {
   const lines = members.map((node) => JSON.stringify(node));
   writeFileSync(join(releasesFolder, `${flags.release}.jsonl`), `${lines.join('\n')}\n`, { flag: 'wx' });
+  rmSync(releaseFile);
   process.exit(0);
 }
 
@@ -51,22 +79,7 @@ try {
       ({ owner, text }) => `  ${[name.replace(/\..*/, ''), owner, text].filter(Boolean).join(': ')}`,
     ),
   );
-  const broken = readdirSync(releasesFolder).flatMap((name) => {
-    const released = read(releasesFolder, name)
-      .trimEnd()
-      .split('\n')
-      .map((line) => JSON.parse(line));
-    return lostMembers(released, members)
-      .filter((path) => !Object.keys(harmlessLosses).some((start) => path.startsWith(start)))
-      .map((path) => `  ${path} (in ${name.replace('.jsonl', '')})`);
-  });
-  if (broken.length > 0) {
-    console.error(`Programs can use these in an earlier release, and they are gone or need more than they did:
-${broken.join('\n')}
-Keep them, as thin aliases marked @deprecated if something replaces them, and make new fields and arguments optional.
---accept does not cover this; see tools/api/src/harmless-losses.ts.`);
-    process.exitCode = 1;
-  } else if (lost.length > 0 && flags.accept !== true) {
+  if (lost.length > 0 && flags.accept !== true) {
     console.error(`Programs and scripts written for an earlier release may rely on these, which are gone or changed:
 ${lost.join('\n')}
 Keep what was there, as a thin alias marked @deprecated if something replaces it. If every program that compiled and ran

@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import ts from 'typescript';
 import type { EntryPoint } from './entry-points.ts';
 import { compilerOptions } from './write-reports.ts';
@@ -7,12 +8,14 @@ import { compilerOptions } from './write-reports.ts';
  * Each node maps steps to the positions of other nodes. Node 0 has the entry points, and node 1 is empty. A step is
  * `.name` for an export or a member, `type Name` for an exported type, `()` for a result, `(0)` for the first argument,
  * `[]` for any key, or `= "text"` for a literal. Others only say something about their node: `needs .name` and
- * `needs (0)` that a member or an argument is required, and `is an instance` that only a class makes such values.
+ * `needs (0)` that a member or an argument is required, `is an instance` that only a class makes such values, and
+ * `is the unexported Name` that no entry point exports this class.
  */
 export type MemberGraph = readonly Readonly<Record<string, number>>[];
 
 export const needs = ' needs ';
 export const isInstance = ' is an instance';
+export const isUnexported = ' is the unexported ';
 
 const empty = 1;
 
@@ -31,6 +34,7 @@ export function memberGraph(entryPoints: readonly EntryPoint[]): MemberGraph {
   const nodes: Record<string, number>[] = [modules, {}];
   const positions = new Map([['', empty]]);
   const ids = new Map<ts.Type, number>();
+  const exported = new Set<ts.Symbol>();
   const unvisited: [Record<string, number>, readonly ts.Type[]][] = [];
 
   /** The members of all alternatives of a union count as those of one node. */
@@ -62,23 +66,29 @@ export function memberGraph(entryPoints: readonly EntryPoint[]): MemberGraph {
     if (module === undefined) throw new Error(`${declarations} is missing: build the packages first`);
     const node = {};
     modules[name] = nodes.push(node) - 1;
+    const symbols = checker.getExportsOfModule(module);
+    for (const symbol of symbols) exported.add(declared(symbol, checker));
     fill(
       node,
-      checker.getExportsOfModule(module).flatMap((symbol) => stepsOfExport(symbol, checker)),
+      symbols.flatMap((symbol) => stepsOfExport(symbol, checker)),
     );
   }
   for (const [node, types] of unvisited)
     fill(
       node,
-      types.flatMap((type) => stepsOf(type, checker)),
+      types.flatMap((type) => stepsOf(type, checker, exported)),
     );
   return nodes;
 }
 
 type Step = readonly [name: string, types: readonly ts.Type[]];
 
+function declared(symbol: ts.Symbol, checker: ts.TypeChecker): ts.Symbol {
+  return symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
+}
+
 function stepsOfExport(exported: ts.Symbol, checker: ts.TypeChecker): Step[] {
-  const symbol = exported.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
+  const symbol = declared(exported, checker);
   const isValue = symbol.flags & ts.SymbolFlags.Value && !exported.declarations?.some(ts.isTypeOnlyExportDeclaration);
   const steps: Step[] = isValue ? [[`.${exported.name}`, [checker.getTypeOfSymbol(symbol)]]] : [];
   if (symbol.flags & ts.SymbolFlags.Type)
@@ -86,7 +96,7 @@ function stepsOfExport(exported: ts.Symbol, checker: ts.TypeChecker): Step[] {
   return steps;
 }
 
-function stepsOf(type: ts.Type, checker: ts.TypeChecker): Step[] {
+function stepsOf(type: ts.Type, checker: ts.TypeChecker, exported: ReadonlySet<ts.Symbol>): Step[] {
   if (type.isStringLiteral()) return [[` = ${JSON.stringify(type.value)}`, []]];
   const isOfClass = ((type.symbol?.flags ?? 0) & ts.SymbolFlags.Class) !== 0;
   const members = checker.getPropertiesOfType(type).flatMap((member): Step[] => {
@@ -113,6 +123,10 @@ function stepsOf(type: ts.Type, checker: ts.TypeChecker): Step[] {
   const counts = signatures.map(({ parameters }) => parameters.filter(isRequired).length);
   const facts = Array.from({ length: signatures.length && Math.min(...counts) }, (_, at) => `${needs}(${at})`);
   if (isOfClass) facts.push(isInstance);
+  if (isOfClass && !exported.has(type.symbol)) {
+    const file = basename(type.symbol.declarations?.[0]?.getSourceFile().fileName ?? '', '.d.ts');
+    facts.push(`${isUnexported}${type.symbol.name} of ${file}.ts`);
+  }
   return [...members, ...calls, ...values, ...facts.map((fact): Step => [fact, []])];
 }
 
