@@ -87,7 +87,7 @@ class Boot {
       this.#options.logger.error('the database is damaged', { error: problem });
       const refusal = await fetchWithPatience(this.#options, this.#open);
       this.#hasFetched = true;
-      return refusal ? { peers: 'refused', problem: `${problem}; ${refusal}` } : { marker: 'fetched' };
+      return refusal ? { marker: 'spent', problem: `${problem}; ${refusal}` } : { marker: 'fetched' };
     },
     install: () => this.#install(false),
     'install-with-doubt': () => this.#install(true),

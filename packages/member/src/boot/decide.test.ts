@@ -50,9 +50,10 @@ it('a new log is never created over files, and under --auto-replace only with an
 });
 
 it('a member gives up its id and its files only with the flag, a quorum of the others and its disk', () => {
+  // Files are set aside only for a successor, and only `ask` and `find-successor` can report one.
+  expectOnlyIf(['replace', 'ask'], (found) => found.replace === 'on' && (!hasLog(found) || found.log === 'outdated'));
   expectOnlyIf(
-    ['replace', 'set-aside'],
-    (found) => found.replace === 'on' && (!hasLog(found) || found.log === 'outdated'),
+    ['find-successor'],
     // Such a log holds nothing.
     ({ marker }) => marker === 'founded',
     ({ marker, replace }) => marker === 'removed' && replace === 'on',

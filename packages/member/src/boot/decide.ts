@@ -8,15 +8,15 @@
  *   reach back to it. `behind` or `ahead` if the files are copies, and it stands before the log's snapshot or after its
  *   end. `none` if it is missing, but no log needs it. `foreign` if it was restored, or belongs to another log.
  *   `unread` if it may hold data, but there is no log to compare it with.
- * - marker: `fetched` if `db.fetched` exists. `spent` if this start has fetched one already. `founded` if the log has
+ * - marker: `fetched` if `db.fetched` exists. `spent` if this start has tried to fetch one. `founded` if the log has
  *   only what a founder writes by itself. `removed` if its cluster has just turned it away. `replacing` if it has asked
  *   to be replaced. `has-run` if the marker file beside its directory exists, and may be about the id that others list.
  * - mount: `unproven` if nothing shows that its disk is mounted.
  * - repair, replace: `--auto-repair` and `--auto-replace`. `--force-new-cluster` turns both off.
  * - peers: `unknown` if it knows none. `founding` if all respond, and none has seen it run. A quorum, or all others,
  *   list it as `used`, as `unused`, as its unused `successor`, or not at all (`unlisted`). `added` if only a minority
- *   responds, and has not seen it run since `member add`. `refused` if none gives a database, or none replaces it.
- *   `deferred` if they have put that off for a while.
+ *   responds, and has not seen it run since `member add`. `refused` if none replaces it, and `deferred` if they
+ *   have put that off for a while.
  */
 export const findings = {
   log: ['intact', 'unchecked', 'outdated', 'short', 'damaged', 'none'],
@@ -62,54 +62,43 @@ const lost = { log: ['outdated', 'short', 'damaged', 'none'], replace: ['on'] } 
 const outdated = { log: ['outdated'], replace: ['on'] } as const;
 const founded = { log: ['intact', 'unchecked', 'outdated'], marker: ['founded'] } as const;
 const removed = { log: ['intact', 'unchecked'], marker: ['removed'], replace: ['on'] } as const;
-const unnoted = ['none', 'fetched', 'spent', 'founded', 'removed', 'has-run'] as const;
+const notReplacing = ['none', 'fetched', 'spent', 'founded', 'removed', 'has-run'] as const;
 const empty = { log: ['none'], database: ['none'] } as const;
-/** These cannot show whether the log has lost its end. */
-const withoutPosition = ['unreadable', 'old', 'missing'] as const;
-const unusable = { database: ['damaged', ...withoutPosition] } as const;
+const unusable = { database: ['damaged', 'unreadable', 'old', 'missing'] } as const;
 
-/** The first that applies decides. */
+/** The first that applies decides. The headings are invariants of `docs/recovery.md`. */
 export const rules: readonly Decision[] = [
+  // One log per id.
   rule({ ...lost, peers: ['unasked'] }, 'ask', 'only the others know whether it has run before'),
-  rule({ ...lost, ...empty, marker: ['none'], peers: ['founding'] }, 'join', 'all others expect its first start'),
-  rule({ ...lost, ...empty, marker: ['none'], peers: ['added'] }, 'join', 'the others may need its vote'),
-  rule({ ...outdated, peers: ['unknown', 'refused'] }, 'fall-back', 'nobody replaces it'),
-  rule({ ...outdated, peers: ['deferred'] }, 'fall-back', 'nobody replaces it now'),
-  rule({ ...outdated, marker: unnoted, peers: ['no-quorum', 'unlisted'] }, 'fall-back', 'no quorum lists it'),
+  rule({ log: ['none'], peers: ['unasked'] }, 'bootstrap', 'its flags say whether it founds a cluster or joins one'),
+  rule({ ...founded, peers: ['unasked'] }, 'find-successor', 'the others may have been too slow to name one'),
+  rule({ ...removed, peers: ['unasked'] }, 'find-successor', 'a new member may have been given its volume'),
+  rule({ ...empty, peers: ['unused', 'successor'] }, 'join', 'its id has never been used'),
+  rule({ ...empty, marker: ['none'], peers: ['founding', 'added'] }, 'join', 'nothing says that it has run before'),
+  rule({ peers: ['successor'] }, 'set-aside', 'a new member has its peer URLs'),
+  rule({ ...outdated, peers: ['unknown', 'refused', 'deferred'] }, 'fall-back', 'nobody replaces it'),
+  rule({ ...outdated, marker: notReplacing, peers: ['no-quorum', 'unlisted'] }, 'fall-back', 'no quorum lists it'),
   rule({ ...lost, peers: ['unknown'] }, 'stop', '--initial-cluster names no other member'),
   rule({ ...lost, peers: ['founding', 'added', 'no-quorum'] }, 'wait', 'the other members are not a quorum'),
-  rule({ ...lost, ...empty, peers: ['unused', 'successor'] }, 'join', 'its id has never been used'),
-  rule({ ...lost, peers: ['successor'] }, 'set-aside', 'its successor has been added'),
-  rule({ ...lost, marker: unnoted, peers: ['unlisted'] }, 'stop', 'it is not a member'),
+  rule({ ...lost, marker: notReplacing, peers: ['unlisted'] }, 'stop', 'it is not a member'),
   rule({ ...lost, mount: ['unproven'] }, 'stop', 'its files may be on a disk that is not mounted'),
   rule({ ...lost, peers: ['refused'] }, 'stop', 'the others refuse'),
   rule({ ...lost, peers: ['deferred'] }, 'wait', 'the others cannot replace it yet'),
   rule(lost, 'replace', 'a quorum of the others has all acknowledged writes'),
-  rule({ log: ['none'], peers: ['unasked'] }, 'bootstrap', 'its flags say whether it founds a cluster or joins one'),
-  rule({ ...empty, marker: ['has-run'], peers: ['founding'] }, 'stop', 'it has run here before'),
-  rule({ ...empty, peers: ['founding', 'unused'] }, 'join', 'nothing on its disk says that it has run before'),
-  rule({ ...founded, peers: ['unasked'] }, 'find-successor', 'the others may have been too slow to name one'),
-  rule({ ...founded, peers: ['successor'] }, 'set-aside', 'it has founded again after `member replace`'),
-  rule({ ...removed, peers: ['unasked'] }, 'find-successor', 'a new member may have been given its volume'),
-  rule({ ...removed, peers: ['successor'] }, 'set-aside', 'a new member has its peer URLs'),
   rule({ log: ['short', 'damaged', 'none'] }, 'stop', 'it must not vote with what is left of its log'),
+  // Repair keeps promises.
   rule({ database: ['foreign', 'unread'] }, 'stop', 'only an operator knows whether the log or the database is right'),
-  rule(
-    { marker: ['fetched'], database: [...withoutPosition, 'behind', 'ahead', 'none'] },
-    'install-with-doubt',
-    'its log may lack its end',
-  ),
-  rule({ marker: ['fetched'] }, 'install', 'its log has all that it acknowledged'),
+  rule({ marker: ['fetched'], database: ['intact', 'damaged'] }, 'install', 'its log has all that it acknowledged'),
+  rule({ marker: ['fetched'] }, 'install-with-doubt', 'its database cannot show that the log has its end'),
   rule({ database: ['behind'] }, 'replay', 'its log has the entries that were written while the files were copied'),
   rule({ database: ['ahead'] }, 'adopt', 'its database has the entries that were written while the files were copied'),
   rule({ database: ['missing'], mount: ['unproven'] }, 'stop', 'its database may be on a disk that is not mounted'),
   rule({ ...unusable, repair: ['off'] }, 'stop', 'it fetches a database only with --auto-repair'),
-  rule({ ...unusable, peers: ['refused'] }, 'stop', 'it tries to repair its database at each start'),
   rule({ ...unusable, marker: ['spent'] }, 'stop', 'it tries to repair its database at each start'),
   rule(unusable, 'fetch', "another member's database and its own log have everything"),
-  rule({ database: ['none'] }, 'start-with-doubt', 'its log rebuilds the database, but may lack its end'),
-  rule({ log: ['unchecked', 'outdated'] }, 'start-with-doubt', 'its log may lack its end'),
-  rule({}, 'start', 'its files are intact and belong together'),
+  // No blind vote.
+  rule({ log: ['intact'], database: ['intact'] }, 'start', 'its files are intact and belong together'),
+  rule({}, 'start-with-doubt', 'its log may lack its end'),
 ];
 
 /** What a starting member does next, and why. After each action it looks again, until it runs or stops. */
