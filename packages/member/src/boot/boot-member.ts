@@ -87,13 +87,13 @@ class Boot {
       this.#options.logger.error('the database is damaged', { error: problem });
       const refusal = await fetchWithPatience(this.#options, this.#open);
       this.#hasFetched = true;
-      return refusal ? { marker: 'spent', problem: `${problem}; ${refusal}` } : { marker: 'fetched' };
+      return refusal ? { past: 'fetch-tried', problem: `${problem}; ${refusal}` } : { past: 'fetched' };
     },
     install: () => this.#install(false),
     'install-with-doubt': () => this.#install(true),
     bootstrap: async () => (await this.#others()).bootstrap(),
-    'find-successor': async ({ marker }) => {
-      const find = marker === 'removed' ? successorOfRemoved : successorOfFounder;
+    'find-successor': async ({ past }) => {
+      const find = past === 'removed' ? successorOfRemoved : successorOfFounder;
       this.#successor = await find(this.#joiner, this.#open.log);
       return { peers: this.#successor ? 'successor' : 'unknown' };
     },
@@ -124,7 +124,7 @@ class Boot {
       const paths = await setAside(this.#options.disk, this.#directory.layout);
       if (this.#successor) this.#joiner.logger.warn('set the files of the replaced member aside', { paths });
       else this.#joiner.logger.warn('set the damaged files aside', { paths, error: found.problem });
-      if (found.marker !== 'removed') return this.actions.join(found, reason);
+      if (found.past !== 'removed') return this.actions.join(found, reason);
       // One member has named the new id. Whether that has run is decided as for any empty directory.
       this.#successor = undefined;
       return this.#lookAgain();
@@ -195,7 +195,7 @@ class Boot {
 
   async #install(hasDoubt: boolean): Promise<Outcome> {
     const isInstalled = await installDatabase(this.#open, hasDoubt, !this.#hasFetched);
-    return { ...(isInstalled && (await this.#lookAgain())), marker: this.#hasFetched ? 'spent' : 'none' };
+    return { ...(isInstalled && (await this.#lookAgain())), past: this.#hasFetched ? 'fetch-tried' : 'none' };
   }
 
   /** The log and the database have changed on disk. */

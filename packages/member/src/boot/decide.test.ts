@@ -41,12 +41,9 @@ it('a new log is never created over files, and under --auto-replace only with an
     ['join'],
     (found) => isEmpty(found) && ['founding', 'added', 'unused', 'successor'].includes(found.peers),
   );
-  expectOnlyIf(['join'], ({ peers, marker }) => peers !== 'added' || marker === 'none');
-  expectOnlyIf(['join'], ({ peers, marker }) => peers !== 'founding' || marker !== 'has-run');
-  expectOnlyIf(
-    ['join'],
-    ({ peers, marker, replace }) => peers !== 'founding' || marker === 'none' || replace === 'off',
-  );
+  expectOnlyIf(['join'], ({ peers, past }) => peers !== 'added' || past === 'none');
+  expectOnlyIf(['join'], ({ peers, past }) => peers !== 'founding' || past !== 'has-run');
+  expectOnlyIf(['join'], ({ peers, past, replace }) => peers !== 'founding' || past === 'none' || replace === 'off');
 });
 
 it('a member gives up its id and its files only with the flag, a quorum of the others and its disk', () => {
@@ -55,21 +52,21 @@ it('a member gives up its id and its files only with the flag, a quorum of the o
   expectOnlyIf(
     ['find-successor'],
     // Such a log holds nothing.
-    ({ marker }) => marker === 'founded',
-    ({ marker, replace }) => marker === 'removed' && replace === 'on',
+    ({ past }) => past === 'founded',
+    ({ past, replace }) => past === 'removed' && replace === 'on',
   );
   expectOnlyIf(['replace'], ({ replace }) => replace === 'on');
   expectOnlyIf(['replace'], ({ mount }) => mount === 'present');
   expectOnlyIf(
     ['replace'],
-    ({ peers, marker }) => /^(un)?used$/.test(peers) || (peers === 'unlisted' && marker === 'replacing'),
+    ({ peers, past }) => /^(un)?used$/.test(peers) || (peers === 'unlisted' && past === 'replacing'),
   );
   expectOnlyIf(['set-aside'], ({ peers }) => peers === 'successor');
 });
 
 it('--auto-replace stops no member that could run without it', () => {
   expectOnlyIf(['stop'], (found) => {
-    const isUnderWay = found.marker === 'replacing' || found.mount === 'unproven';
+    const isUnderWay = found.past === 'replacing' || found.mount === 'unproven';
     return (
       found.replace === 'off' || !hasLog(found) || isUnderWay || decide({ ...found, replace: 'off' }).action === 'stop'
     );
@@ -91,7 +88,7 @@ it('a new row takes effect by itself: one that doubts', async () => {
 });
 
 it('a new row takes effect by itself: one that fetches', async () => {
-  expect((await startWith({ when: { marker: ['none'] }, action: 'fetch' })).database.name).toBe('copy');
+  expect((await startWith({ when: { past: ['none'] }, action: 'fetch' })).database.name).toBe('copy');
 });
 
 it('a new row takes effect by itself: one that stops', async () => {

@@ -8,7 +8,7 @@
  *   reach back to it. `behind` or `ahead` if the files are copies, and it stands before the log's snapshot or after its
  *   end. `none` if it is missing, but no log needs it. `foreign` if it was restored, or belongs to another log.
  *   `unread` if it may hold data, but there is no log to compare it with.
- * - marker: `fetched` if `db.fetched` exists. `spent` if this start has tried to fetch one. `founded` if the log has
+ * - past: `fetched` if `db.fetched` exists. `fetch-tried` if this start has asked for one. `founded` if the log has
  *   only what a founder writes by itself. `removed` if its cluster has just turned it away. `replacing` if it has asked
  *   to be replaced. `has-run` if the marker file beside its directory exists, and may be about the id that others list.
  * - mount: `unproven` if nothing shows that its disk is mounted.
@@ -21,7 +21,7 @@
 export const findings = {
   log: ['intact', 'unchecked', 'outdated', 'short', 'damaged', 'none'],
   database: ['intact', 'damaged', 'unreadable', 'old', 'behind', 'ahead', 'missing', 'foreign', 'unread', 'none'],
-  marker: ['none', 'fetched', 'spent', 'founded', 'removed', 'replacing', 'has-run'],
+  past: ['none', 'fetched', 'fetch-tried', 'founded', 'removed', 'replacing', 'has-run'],
   mount: ['present', 'unproven'],
   repair: ['on', 'off'],
   replace: ['on', 'off'],
@@ -60,9 +60,9 @@ const rule = (when: Decision['when'], action: Action, reason: string): Decision 
 const lost = { log: ['outdated', 'short', 'damaged', 'none'], replace: ['on'] } as const;
 /** It can also catch up under its id, once the leader that remembers its longer log is gone. */
 const outdated = { log: ['outdated'], replace: ['on'] } as const;
-const founded = { log: ['intact', 'unchecked', 'outdated'], marker: ['founded'] } as const;
-const removed = { log: ['intact', 'unchecked'], marker: ['removed'], replace: ['on'] } as const;
-const notReplacing = ['none', 'fetched', 'spent', 'founded', 'removed', 'has-run'] as const;
+const founded = { log: ['intact', 'unchecked', 'outdated'], past: ['founded'] } as const;
+const removed = { log: ['intact', 'unchecked'], past: ['removed'], replace: ['on'] } as const;
+const notReplacing = ['none', 'fetched', 'fetch-tried', 'founded', 'removed', 'has-run'] as const;
 const empty = { log: ['none'], database: ['none'] } as const;
 const unusable = { database: ['damaged', 'unreadable', 'old', 'missing'] } as const;
 
@@ -74,13 +74,13 @@ export const rules: readonly Decision[] = [
   rule({ ...founded, peers: ['unasked'] }, 'find-successor', 'the others may have been too slow to name one'),
   rule({ ...removed, peers: ['unasked'] }, 'find-successor', 'a new member may have been given its volume'),
   rule({ ...empty, peers: ['unused', 'successor'] }, 'join', 'its id has never been used'),
-  rule({ ...empty, marker: ['none'], peers: ['founding', 'added'] }, 'join', 'nothing says that it has run before'),
+  rule({ ...empty, past: ['none'], peers: ['founding', 'added'] }, 'join', 'nothing says that it has run before'),
   rule({ peers: ['successor'] }, 'set-aside', 'a new member has its peer URLs'),
   rule({ ...outdated, peers: ['unknown', 'refused', 'deferred'] }, 'fall-back', 'nobody replaces it'),
-  rule({ ...outdated, marker: notReplacing, peers: ['no-quorum', 'unlisted'] }, 'fall-back', 'no quorum lists it'),
+  rule({ ...outdated, past: notReplacing, peers: ['no-quorum', 'unlisted'] }, 'fall-back', 'no quorum lists it'),
   rule({ ...lost, peers: ['unknown'] }, 'stop', '--initial-cluster names no other member'),
   rule({ ...lost, peers: ['founding', 'added', 'no-quorum'] }, 'wait', 'the other members are not a quorum'),
-  rule({ ...lost, marker: notReplacing, peers: ['unlisted'] }, 'stop', 'it is not a member'),
+  rule({ ...lost, past: notReplacing, peers: ['unlisted'] }, 'stop', 'it is not a member'),
   rule({ ...lost, mount: ['unproven'] }, 'stop', 'its files may be on a disk that is not mounted'),
   rule({ ...lost, peers: ['refused'] }, 'stop', 'the others refuse'),
   rule({ ...lost, peers: ['deferred'] }, 'wait', 'the others cannot replace it yet'),
@@ -88,13 +88,13 @@ export const rules: readonly Decision[] = [
   rule({ log: ['short', 'damaged', 'none'] }, 'stop', 'it must not vote with what is left of its log'),
   // Repair keeps promises.
   rule({ database: ['foreign', 'unread'] }, 'stop', 'only an operator knows whether the log or the database is right'),
-  rule({ marker: ['fetched'], database: ['intact', 'damaged'] }, 'install', 'its log has all that it acknowledged'),
-  rule({ marker: ['fetched'] }, 'install-with-doubt', 'its database cannot show that the log has its end'),
+  rule({ past: ['fetched'], database: ['intact', 'damaged'] }, 'install', 'its log has all that it acknowledged'),
+  rule({ past: ['fetched'] }, 'install-with-doubt', 'its database cannot show that the log has its end'),
   rule({ database: ['behind'] }, 'replay', 'its log has the entries that were written while the files were copied'),
   rule({ database: ['ahead'] }, 'adopt', 'its database has the entries that were written while the files were copied'),
   rule({ database: ['missing'], mount: ['unproven'] }, 'stop', 'its database may be on a disk that is not mounted'),
   rule({ ...unusable, repair: ['off'] }, 'stop', 'it fetches a database only with --auto-repair'),
-  rule({ ...unusable, marker: ['spent'] }, 'stop', 'it tries to repair its database at each start'),
+  rule({ ...unusable, past: ['fetch-tried'] }, 'stop', 'it tries to repair its database at each start'),
   rule(unusable, 'fetch', "another member's database and its own log have everything"),
   // No blind vote.
   rule({ log: ['intact'], database: ['intact'] }, 'start', 'its files are intact and belong together'),

@@ -30,7 +30,7 @@ export async function inspectWithoutLog(options: BootOptions, layout: DataLayout
   const isStrict = joiner !== undefined && settingsOf(options).replace === 'on';
   const isEmpty = isStrict ? !(await disk.kind(path)) : await isUnused().catch(unlessDamaged);
   const problem = `there is ${isEmpty ? 'no data' : 'a database, but no log'} in ${dataDirectory}`;
-  const found = { ...settingsOf(options), log: 'none', marker: 'none', problem } as const;
+  const found = { ...settingsOf(options), log: 'none', past: 'none', problem } as const;
   return isEmpty
     ? { ...found, database: 'none', ...(!joiner && { peers: 'unused' }) }
     : { ...found, database: 'unread' };
@@ -40,7 +40,7 @@ export async function inspectWithoutLog(options: BootOptions, layout: DataLayout
 export async function inspectFailure(options: BootOptions, layout: DataLayout, error: unknown): Promise<Found> {
   const isDamaged = error instanceof WalError && damagedLogCodes.includes(error.code);
   if (!isDamaged && !(error instanceof IncompleteLogError)) throw error;
-  const found = { log: isDamaged ? 'damaged' : 'short', database: 'unread', marker: 'none' } as const;
+  const found = { log: isDamaged ? 'damaged' : 'short', database: 'unread', past: 'none' } as const;
   const position = await readPosition(options.disk, layout.databasePath).catch(() => undefined);
   const advice = `If it was copied over an older directory, move ${layout.memberDirectory} away, and copy it again`;
   const isRestored =
@@ -59,16 +59,16 @@ export async function inspect(options: BootOptions, files: MemberFiles): Promise
   const lastIndex = log.snapshot.index + log.entries.length;
   const ends = `the log in ${walDirectory} ends at ${lastIndex}`;
   const isFounded = !options.forceNewCluster && log.snapshot.index === 0 && log.entries.at(-1)?.term === foundingTerm;
-  const marker = isFounded ? 'founded' : options.joiner?.wasRemoved ? 'removed' : 'none';
+  const past = isFounded ? 'founded' : options.joiner?.wasRemoved ? 'removed' : 'none';
   const found: Found = {
     ...settingsOf(options),
     log: acknowledged > lastIndex ? 'outdated' : doubt ? 'unchecked' : 'intact',
     database: 'intact',
-    marker: (await disk.kind(layout.fetchedPath)) ? 'fetched' : isRestart ? marker : 'none',
+    past: (await disk.kind(layout.fetchedPath)) ? 'fetched' : isRestart ? past : 'none',
     problem: `${ends}, and lacks entries that the member has acknowledged: it may be an old copy`,
   };
   // A crash has interrupted the installation, which has already judged the database.
-  const isInstalling = found.marker === 'fetched' && recovery.copy && recovery.copy.revision === undefined;
+  const isInstalling = found.past === 'fetched' && recovery.copy && recovery.copy.revision === undefined;
   if (isInstalling) return { ...found, database: 'damaged', problem: `${path} was being replaced` };
   // The database is created after the log, and before the first election.
   const isNew = log.snapshot.index === 0 && log.hardState.term <= foundingTerm;

@@ -16,7 +16,7 @@ import { readPosition } from './repair/fetch-database.ts';
 export function requireLogOfRestore(disk: Disk, layout: DataLayout, log: BootedLog): Promise<void> {
   return consumeRestoreMarker(disk, layout.memberDirectory, async ({ transactionId, fingerprint, walDirectory }) => {
     const isUnused = log.snapshot.term === foundingTerm && log.entries.length === 0;
-    // A server that ignores the marker may have used the right log, and crashed before its first commit.
+    // A server that ignores `member/restored` may have used the right log, and crashed before its first commit.
     const isInPlace = [walDirectory, `${layout.memberDirectory}/wal`].includes(layout.walDirectory);
     if (log.fingerprint === fingerprint && (isUnused || isInPlace)) return;
     const path = layout.databasePath;

@@ -47,30 +47,29 @@ interface Notes extends LogNotes, DatabaseNotes, OtherNotes {
   readonly owner?: string | undefined;
 }
 
-type Place = Pick<BootOptions, 'disk' | 'clock' | 'logger' | 'forceNewCluster'>;
+type Options = Pick<BootOptions, 'disk' | 'clock' | 'logger' | 'forceNewCluster'>;
 
 /**
  * The member's recovery state, kept in `member/recovery`: a line of JSON and its SHA-256. The file is replaced
- * atomically, and exists only while there is something to note. The first change absorbs the markers of earlier
- * releases. A change counts at once in memory, and its promise resolves when it is durable.
- *
- * Repairs are counted apart from it, in `member/repairs`, because operators are told to delete that file.
+ * atomically, and exists only while there is something to note. Earlier releases kept three notes in files of
+ * their own, which the first change absorbs. A change counts at once in memory, and its promise resolves when it
+ * is durable. Repairs are counted apart, in `member/repairs`, because operators are told to delete that file.
  */
 export class RecoveryState {
   readonly path: string;
   readonly repairsPath: string;
-  readonly #place: Place;
-  readonly #markers: readonly string[];
+  readonly #options: Options;
+  readonly #legacyPaths: readonly string[];
   #notes: Notes = {};
   #log = logStatusOf({});
   #repairs: readonly (readonly [wallMs: number, index: number])[] = [];
   #written: Promise<void> = Promise.resolve();
 
-  constructor(place: Place, { dataDirectory, memberDirectory, databasePath }: DataLayout) {
-    this.#place = place;
+  constructor(options: Options, { dataDirectory, memberDirectory, databasePath }: DataLayout) {
+    this.#options = options;
     this.path = `${memberDirectory}/recovery`;
     this.repairsPath = `${memberDirectory}/repairs`;
-    this.#markers = [`${databasePath}.copied`, `${databasePath}.diverged`, `${dataDirectory}/replacing`];
+    this.#legacyPaths = [`${databasePath}.copied`, `${databasePath}.diverged`, `${dataDirectory}/replacing`];
   }
 
   /** Reads the notes, and changes no file. With the identity of a log, it ignores those on another one. */
@@ -79,12 +78,13 @@ export class RecoveryState {
     readonly memberId: bigint;
     readonly fingerprint?: string | undefined;
   }): Promise<this> {
-    const [text, copied, diverged, replacing] = await Promise.all([this.path, ...this.#markers].map(this.#read));
+    const [text, copied, diverged, replacing] = await Promise.all([this.path, ...this.#legacyPaths].map(this.#read));
     const own = log && `${hexId(log.clusterId)} ${hexId(log.memberId)} ${log.fingerprint ?? '-'}`;
     const [json = '', hash] = text?.split('\n') ?? [];
-    // Notes that cannot be read may have said the worst.
-    const garbled = { copy: {}, wrong: { problem: 'the notes on it are damaged', trusted: [] }, doubt: 'unchecked' };
-    let notes: Notes = text === undefined ? {} : hash === hashOf(json) ? JSON.parse(json) : garbled;
+    // We cannot know what an unreadable file has recorded. Assume that the log is incomplete and the database a wrong
+    // copy, so that the member neither votes blindly nor donates.
+    const unreadable = { copy: {}, wrong: { problem: 'the notes on it are damaged', trusted: [] }, doubt: 'unchecked' };
+    let notes: Notes = text === undefined ? {} : hash === hashOf(json) ? JSON.parse(json) : unreadable;
     if (own && (notes.owner ?? own) !== own) notes = { replacing: notes.replacing };
     const [, owner = own, ids = '', problem = 'its content is wrong'] =
       /^([\da-f]+ [\da-f]+ \S+)\n([\da-f ]*)\n(.*)\n/.exec(diverged ?? '') ?? [];
@@ -139,10 +139,10 @@ export class RecoveryState {
     const json = JSON.stringify(notes) === '{}' ? undefined : JSON.stringify(this.#notes);
     const written = this.#written.then(async () => {
       if (json) await this.#write(this.path, `${json}\n${hashOf(json)}\n`);
-      for (const path of json ? this.#markers : [...this.#markers, this.path]) {
-        if ((await this.#place.disk.kind(path)) === undefined) continue;
-        await this.#place.disk.remove(path);
-        await this.#place.disk.syncDirectory(parentOf(path));
+      for (const path of json ? this.#legacyPaths : [...this.#legacyPaths, this.path]) {
+        if ((await this.#options.disk.kind(path)) === undefined) continue;
+        await this.#options.disk.remove(path);
+        await this.#options.disk.syncDirectory(parentOf(path));
       }
     });
     this.#written = written.catch(() => {});
@@ -194,7 +194,7 @@ export class RecoveryState {
 
   /** Reports the damage that was known before this start, and from now on records what the member finds. */
   async follow({ state }: { readonly state: MemberState }): Promise<void> {
-    const { logger, forceNewCluster } = this.#place;
+    const { logger, forceNewCluster } = this.#options;
     // The operator has chosen this database, and there is no other.
     const isAlone = forceNewCluster || state.membership.list().length === 1;
     const known = await this.readDamage();
@@ -226,7 +226,7 @@ export class RecoveryState {
 
   /** The repairs of the last 24 hours, as of the last call of `countRepairs`. The clock may have been set back. */
   get recentRepairs(): readonly (readonly [wallMs: number, index: number])[] {
-    return this.#repairs.filter(([wallMs]) => Math.abs(this.#place.clock.wallMs() - wallMs) < dayMs);
+    return this.#repairs.filter(([wallMs]) => Math.abs(this.#options.clock.wallMs() - wallMs) < dayMs);
   }
 
   /** Reads the repairs, and adds one at this index. One that is continued after a crash counts once. */
@@ -234,20 +234,20 @@ export class RecoveryState {
     const lines = (await this.#read(this.repairsPath))?.matchAll(/^(-?\d+) (\d+)$/gm) ?? [];
     this.#repairs = [...lines].map(([, wallMs, at]) => [Number(wallMs), Number(at)]);
     if (index !== undefined && !(isContinued && this.#repairs.at(-1)?.[1] === index)) {
-      this.#repairs = [...this.recentRepairs, [Math.round(this.#place.clock.wallMs()), index]];
+      this.#repairs = [...this.recentRepairs, [Math.round(this.#options.clock.wallMs()), index]];
       await this.#write(this.repairsPath, this.#repairs.map((repair) => `${repair.join(' ')}\n`).join(''));
     }
     return this.recentRepairs.length;
   }
 
   readonly #read = async (path: string): Promise<string | undefined> => {
-    const { disk } = this.#place;
+    const { disk } = this.#options;
     return (await disk.kind(path)) === 'file' ? new TextDecoder().decode(await readFile(disk, path)) : undefined;
   };
 
   async #write(path: string, text: string): Promise<void> {
-    await makeDurableDirectory(this.#place.disk, parentOf(path));
-    await writeDurably(this.#place.disk, parentOf(path), path, new TextEncoder().encode(text));
+    await makeDurableDirectory(this.#options.disk, parentOf(path));
+    await writeDurably(this.#options.disk, parentOf(path), path, new TextEncoder().encode(text));
   }
 }
 

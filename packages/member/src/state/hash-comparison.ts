@@ -48,7 +48,10 @@ export function judge(opinions: readonly Opinion[], voterIds: readonly bigint[])
   return { comparedIds, majorityIds, suspectIds, independentIds };
 }
 
-/** Whether a member that cannot be the copy's origin has the same hash, or no voter is left that could differ. */
+/**
+ * B repairs itself from A, whose keys are wrong, while C is down. A and B must not outvote C when it returns. So a copy
+ * counts only beside an original that cannot be its source, or if no voter is left that could differ.
+ */
 function isConfirmed(
   { sourceId }: Opinion,
   same: readonly Opinion[],

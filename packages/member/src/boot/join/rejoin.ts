@@ -93,7 +93,7 @@ export class Rejoin {
     await this.#readMarker();
     this.#bootstrapped = await bootstrapOf(this.#joiner, this.#initial, this.#layout.walDirectory);
     const isFounding = this.#bootstrapped.state === 'new' && !this.#options.forceNewCluster;
-    return { peers: isFounding ? 'founding' : 'unused', marker: this.#marker ? 'has-run' : 'none' };
+    return { peers: isFounding ? 'founding' : 'unused', past: this.#marker ? 'has-run' : 'none' };
   }
 
   async ask(found: Found): Promise<Partial<Found>> {
@@ -102,8 +102,8 @@ export class Rejoin {
     this.#report = await this.#ask(isEmpty(found) && !replacing);
     const { peers, self, unmounted } = this.#report;
     const isOfAnother = peers === 'added' && (this.#marker?.memberId ?? self?.id) !== self?.id;
-    const marker = replacing ? 'replacing' : this.#marker && !isOfAnother ? 'has-run' : 'none';
-    return { peers, marker, mount: unmounted ? 'unproven' : 'present' };
+    const past = replacing ? 'replacing' : this.#marker && !isOfAnother ? 'has-run' : 'none';
+    return { peers, past, mount: unmounted ? 'unproven' : 'present' };
   }
 
   async #readMarker(): Promise<void> {

@@ -120,7 +120,7 @@ type LogEvidence =
   /** the cluster has committed another entry in the place of one that is committed here */
   | { readonly kind: 'forked'; readonly index: number }
   /** the same, but the leader's entry is not committed, so that leader may have been deposed */
-  | { readonly kind: 'disputed' };
+  | { readonly kind: 'conflicts' };
 
 /** Undefined if the message agrees with the log. Raft must not see any other: it trusts what is committed. */
 function evidenceIn(message: RaftMessage, node: RawNode): LogEvidence | undefined {
@@ -139,7 +139,7 @@ function evidenceIn(message: RaftMessage, node: RawNode): LogEvidence | undefine
   if (own === undefined ? told.term <= (node.termAt(committed) ?? told.term) : told.term === own) return undefined;
   return type === MessageType.MsgSnap || told.index <= commit
     ? { kind: 'forked', index: told.index }
-    : { kind: 'disputed' };
+    : { kind: 'conflicts' };
 }
 
 /** The last of the leader's entries up to `indexMax` whose term the message tells. */

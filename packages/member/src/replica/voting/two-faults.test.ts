@@ -350,7 +350,7 @@ it('what was set aside stays until a comparison has confirmed the result, even i
   expect(setAside()).toEqual([`${databasePath}.damaged`]);
 });
 
-it('damaged notes count as the worst, and the marker of an earlier release as a copy', async () => {
+it('unreadable notes count as a wrong database, and the `db.copied` of an earlier release as a copy', async () => {
   const cluster = await RepairingCluster.started(3);
   const victim = await stoppedFollower(cluster);
   victim.disk.place(`${databasePath}.copied`, new Uint8Array(0));
