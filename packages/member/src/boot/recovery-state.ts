@@ -47,7 +47,7 @@ interface Notes extends LogNotes, DatabaseNotes, OtherNotes {
   readonly owner?: string | undefined;
 }
 
-type Options = Pick<BootOptions, 'disk' | 'clock' | 'logger' | 'forceNewCluster'>;
+export type RecoveryOptions = Pick<BootOptions, 'disk' | 'clock' | 'logger' | 'forceNewCluster'>;
 
 /**
  * The member's recovery state, kept in `member/recovery`: a line of JSON and its SHA-256. The file is replaced
@@ -58,14 +58,14 @@ type Options = Pick<BootOptions, 'disk' | 'clock' | 'logger' | 'forceNewCluster'
 export class RecoveryState {
   readonly path: string;
   readonly repairsPath: string;
-  readonly #options: Options;
+  readonly #options: RecoveryOptions;
   readonly #legacyPaths: readonly string[];
   #notes: Notes = {};
   #log = logStatusOf({});
   #repairs: readonly (readonly [wallMs: number, index: number])[] = [];
   #written: Promise<void> = Promise.resolve();
 
-  constructor(options: Options, { dataDirectory, memberDirectory, databasePath }: DataLayout) {
+  constructor(options: RecoveryOptions, { dataDirectory, memberDirectory, databasePath }: DataLayout) {
     this.#options = options;
     this.path = `${memberDirectory}/recovery`;
     this.repairsPath = `${memberDirectory}/repairs`;

@@ -15,8 +15,8 @@ export const replacementMutants: readonly Mutant[] = [
     known: 'tigerbeetle#2767',
     edits: [
       {
-        file: `${folder}/boot/join/rejoin.ts`,
-        find: ' && !answers.includes(undefined)',
+        file: `${folder}/boot/join/report-on.ts`,
+        find: '!silent && ',
         replace: '',
       },
     ],
@@ -69,7 +69,7 @@ export const replacementMutants: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/boot/join/rejoin.ts`,
-        find: "unmounted ? 'unproven' : 'present'",
+        find: "this.#unmounted ? 'unproven' : 'present'",
         replace: "'present'",
       },
     ],

@@ -4,6 +4,7 @@ import { membershipChangeOf } from '../../state/cluster/membership.ts';
 import { hasRun, isMarkedForPromotion } from '../../state/cluster/successor.ts';
 import type { BootedLog } from '../boot-log.ts';
 import type { ClusterView, InitialCluster, Joiner, JoinPeers, MarkerFile, MemberBootstrap } from './joiner.ts';
+import { selfIn } from './report-on.ts';
 
 /** Time limit for asking a running cluster for its members, in milliseconds. */
 export const membersTimeoutMs = 5000;
@@ -110,7 +111,7 @@ export async function ownUrlsIn(
   peers: JoinPeers,
 ): Promise<readonly string[]> {
   const known = views.flatMap(({ members }) => members.flatMap(({ peerUrls }) => peerUrls));
-  if (peers.respell === undefined || own.some((url) => known.includes(url))) return own;
+  if (peers.respell === undefined || known.length === 0 || own.some((url) => known.includes(url))) return own;
   return (await peers.respell([...own, ...others.flat()], known)).slice(0, own.length);
 }
 
@@ -119,7 +120,7 @@ async function joining(joiner: Joiner, initial: InitialCluster, walDirectory: st
   const { ownUrls, otherUrls } = urlsOf(joiner.name, initial);
   const view = await existingCluster(otherUrls, joiner);
   const own = await ownUrlsIn([view], ownUrls, otherUrls, peers);
-  const self = view.members.find((member) => member.peerUrls.some((url) => own.includes(url)));
+  const self = selfIn(view, own);
   // A successor starts with the flags of the member that it replaces, and the cluster may have changed since.
   if (!self || !(isSuccessor || isMarkedForPromotion(self.id))) await requireSameMembers(initial, view.members, peers);
   if (!self) {

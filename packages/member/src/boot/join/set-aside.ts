@@ -1,7 +1,6 @@
 import { type Disk, parentOf } from '@quorate/ports';
-import type { BootOptions } from '../boot-options.ts';
 import type { DataLayout } from '../data-layout.ts';
-import { RecoveryState } from '../recovery-state.ts';
+import { type RecoveryOptions, RecoveryState } from '../recovery-state.ts';
 
 /** Renames the log and the database, and returns the new paths. The log goes first: without it, nothing starts. */
 export async function setAside(disk: Disk, { memberDirectory, walDirectory }: DataLayout): Promise<string[]> {
@@ -22,17 +21,14 @@ export async function setAside(disk: Disk, { memberDirectory, walDirectory }: Da
  * How often a member has had itself replaced here, as far as the files are still there. Its note of that request is set
  * aside with them. The files of a member that an operator has removed or replaced have none.
  */
-export async function countSelfReplacements(
-  place: Pick<BootOptions, 'disk' | 'clock' | 'logger' | 'forceNewCluster'>,
-  layout: DataLayout,
-): Promise<number> {
-  const { disk } = place;
+export async function countSelfReplacements(options: RecoveryOptions & { layout: DataLayout }): Promise<number> {
+  const { disk, layout } = options;
   const names = (await disk.kind(layout.dataDirectory)) ? await disk.list(layout.dataDirectory) : [];
   let count = 0;
   for (const name of names.filter((each) => /^member\.damaged-\d+$/.test(each))) {
     const directory = `${layout.dataDirectory}/${name}`;
-    const notes = new RecoveryState(place, { ...layout, dataDirectory: directory, memberDirectory: directory });
-    // A disk that cannot read them is no better for it.
+    const notes = new RecoveryState(options, { ...layout, dataDirectory: directory, memberDirectory: directory });
+    // A disk that fails to read the notes must not earn another replacement by that.
     const hasAsked = await notes.load().then(
       ({ replacing }) => replacing !== undefined,
       () => true,
