@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
-import { makeDurableDirectory, parentOf } from '@quorate/ports';
+import { makeDurableDirectory, Periodic, parentOf } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot';
 import { readFile, writeDurably } from '@quorate/snapshot/internal';
 import type { Damage } from '../state/database-damage.ts';
+import { MemberError } from '../state/member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { BootOptions } from './boot-options.ts';
 import type { DataLayout } from './data-layout.ts';
@@ -23,6 +24,9 @@ import {
 } from './statuses.ts';
 
 const dayMs = 24 * 3_600_000;
+
+/** Pause before a running member repeats a write of its notes that has failed, in milliseconds. */
+const retryMs = 5_000;
 
 /** What the log and the database cannot show, besides their statuses. */
 interface OtherNotes {
@@ -60,13 +64,17 @@ export class RecoveryState {
   readonly repairsPath: string;
   readonly #options: RecoveryOptions;
   readonly #legacyPaths: readonly string[];
+  readonly #timers: Periodic;
   #notes: Notes = {};
   #log = logStatusOf({});
   #repairs: readonly (readonly [wallMs: number, index: number])[] = [];
   #written: Promise<void> = Promise.resolve();
+  /** False until the member runs, because a start that cannot write ends, and while a retry is due. */
+  #mayRetry = false;
 
   constructor(options: RecoveryOptions, { dataDirectory, memberDirectory, databasePath }: DataLayout) {
     this.#options = options;
+    this.#timers = new Periodic(options.clock);
     this.path = `${memberDirectory}/recovery`;
     this.repairsPath = `${memberDirectory}/repairs`;
     this.#legacyPaths = [`${databasePath}.copied`, `${databasePath}.diverged`, `${dataDirectory}/replacing`];
@@ -133,6 +141,7 @@ export class RecoveryState {
   }
 
   #store(changes: Notes): Promise<void> {
+    if (this.#timers.isStopped) return Promise.reject(new MemberError('stopped'));
     this.#notes = { ...this.#notes, ...changes };
     this.#log = logStatusOf(this.#notes);
     const { owner: _owner, ...notes } = this.#notes;
@@ -145,8 +154,22 @@ export class RecoveryState {
         await this.#options.disk.syncDirectory(parentOf(path));
       }
     });
-    this.#written = written.catch(() => {});
+    this.#written = written.catch((error) => void (this.#mayRetry && this.#retry(error)));
     return written;
+  }
+
+  async #retry(error: unknown): Promise<void> {
+    this.#options.logger.warn('cannot record the state of the database', { path: this.path, error: String(error) });
+    this.#mayRetry = false;
+    await this.#timers.pause(retryMs);
+    this.#mayRetry = true;
+    await this.#store({}).catch(() => {});
+  }
+
+  /** @internal Refuses later changes. A late response of a peer must not overwrite the notes of the next start. */
+  close(): Promise<void> {
+    this.#timers.stop();
+    return this.#written;
   }
 
   /** Resolves when nothing is being written. */
@@ -218,10 +241,9 @@ export class RecoveryState {
         trusted: found.trustedIds?.map(hexId) ?? [],
       };
       const kind = isOutvoted ? 'outvoted' : 'found-wrong';
-      (wrong ? this.changeDatabase({ kind, wrong }) : this.forgetDamage()).catch((error) =>
-        logger.warn('cannot record the state of the database', { path: this.path, error: String(error) }),
-      );
+      (wrong ? this.changeDatabase({ kind, wrong }) : this.forgetDamage()).catch(() => {});
     });
+    this.#mayRetry = true;
   }
 
   /** The repairs of the last 24 hours, as of the last call of `countRepairs`. The clock may have been set back. */

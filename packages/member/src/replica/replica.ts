@@ -375,7 +375,7 @@ export abstract class Replica {
     await transport.stop();
     await snapshots.idle();
     await this.lifecycle.idle();
-    await this.databaseNotes.idle();
+    await this.databaseNotes.close();
     await this.#booted.log.wal.close();
     // A commit that waited for a failed log fails too. The cause has been reported.
     await this.state.close().catch((error) => this.hasFailed || Promise.reject(error));

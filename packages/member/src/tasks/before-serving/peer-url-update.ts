@@ -100,7 +100,7 @@ export class PeerUrlUpdate {
       const next = this.#nextUpdate();
       if (!next) {
         await member.state.flush();
-        await member.databaseNotes.note({ updatedTo: this.#list });
+        if (this.isUnderWay) await member.databaseNotes.note({ updatedTo: this.#list });
         if (!this.isUnderWay) break;
         this.#status = 'done';
         member.redirectPeers();

@@ -1,6 +1,6 @@
 import type { RevisionRange } from '@quorate/mvcc-store';
 import type { Logger } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
+import { hexId, parseHexId } from '@quorate/protocol';
 import type { Replica } from '../../replica/replica.ts';
 import type { Compared } from './comparison.ts';
 
@@ -20,15 +20,12 @@ export class Disputes {
   readonly #member: Replica;
   readonly #logger: Logger;
   readonly #byId = new Map<bigint, Dispute>();
-  /** What is on disk, as JSON. Empty if that is not known, because a write may have failed. */
-  #noted: string | undefined;
 
   constructor(member: Replica, logger: Logger) {
     this.#member = member;
     this.#logger = logger;
     for (const [id, ranges] of Object.entries(member.databaseNotes.notes.disputed ?? {})) {
-      this.#byId.set(BigInt(`0x${id}`), new Map(ranges.map((range) => [range, false])));
-      this.#noted = '';
+      this.#byId.set(parseHexId(id) ?? 0n, new Map(ranges.map((range) => [range, false])));
     }
     member.agreement.differingIds = [...this.#byId.keys()];
   }
@@ -67,21 +64,14 @@ export class Disputes {
 
   /** Forgets members that agree or are removed, and updates this member's agreement and notes. */
   async publish(): Promise<void> {
-    const { state, agreement, databaseNotes, lifecycle } = this.#member;
+    const { state, agreement, databaseNotes } = this.#member;
     for (const [id, { size }] of this.#byId) if (size === 0 || !state.membership.get(id)) this.#byId.delete(id);
     agreement.differingIds = [...this.#byId.keys()];
     const open = [...this.#byId].flatMap(([id, each]) => (isDecided(each) ? [] : [[hexId(id), [...each.keys()]]]));
     const disputed = open.length > 0 ? Object.fromEntries(open) : undefined;
-    const json = JSON.stringify(disputed);
-    // An answer may arrive when the file already belongs to the member's next start.
-    if (json === this.#noted || lifecycle.isAt('stopped')) return;
-    try {
-      await databaseNotes.note({ disputed });
-      this.#noted = json;
-    } catch (error) {
-      this.#noted = '';
-      this.#logger.warn('cannot record the state of the database', { path: databaseNotes.path, error: String(error) });
-    }
+    if (JSON.stringify(disputed) === JSON.stringify(databaseNotes.notes.disputed)) return;
+    // The note counts at once, and its write is repeated if it fails.
+    await databaseNotes.note({ disputed }).catch(() => {});
   }
 }
 
