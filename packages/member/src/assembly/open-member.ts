@@ -74,6 +74,7 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     // With a log, this matters only to a founder that crashed before its first entries were written.
     bootstrap: settings.initialCluster.founding ?? withoutFlags,
     membersOf: async (urls) => (await viewOf(network.peers, urls, membersTimeoutMs)).members,
+    digestsOf: async (urls) => (await viewOf(network.peers, urls, membersTimeoutMs)).digests,
     repair: repairs(settings) ? repairOptions(start) : undefined,
     freeLogBytes: () => machine.freeBytes(dataLayout(settings.dataDirectory, settings.walDirectory).walDirectory),
     wrapLog: (log) => network.wrapLog?.(log, measures) ?? log,

@@ -15,6 +15,8 @@ export interface MemberOptions extends BootOptions {
   readonly remote: RemoteMembers;
   /** Asks another member whom it knows. Without it, a member with a new log cannot learn that it has run before. */
   readonly membersOf?: (urls: readonly string[]) => Promise<readonly ClusterMember[]>;
+  /** @internal Asks another member for its `Agreement.digests`. Without it, only this member's disputes count. */
+  readonly digestsOf?: (urls: readonly string[]) => Promise<string | undefined>;
   /** Called when the leader changed. */
   readonly onLeaderChanged?: (leaderId: bigint, isLeader: boolean) => void;
   /** Called when a request was applied or refused. For tests. */

@@ -1,7 +1,8 @@
 import type { Caller } from '@quorate/auth';
 import type { HashKvResult } from '@quorate/mvcc-store';
-import { EntryType, type SnapshotBody } from '@quorate/protocol';
+import { EntryType, hexId, type SnapshotBody } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
+import type { ClusterMember } from '@quorate/snapshot';
 import type { BootedMember } from '../boot/open-state.ts';
 import type { RecoveryState } from '../boot/recovery-state.ts';
 import type { DatabaseRequest } from '../boot/repair/repair-options.ts';
@@ -89,7 +90,7 @@ export abstract class Replica {
     this.slowApplies = parts.slowApplies;
     const { recovery } = booted;
     this.databaseNotes = recovery;
-    this.agreement = new Agreement(parts.state, options.clock, recovery);
+    this.agreement = new Agreement(parts.state, options.clock, recovery, () => this.#othersDigests());
     lifecycle.halt = () => this.#halt();
     lifecycle.runTasks('started', { version: parts.version });
     lifecycle.runTasks('published', { roles: { start: () => parts.roles.start(() => lifecycle.isAt('stopped')) } });
@@ -253,6 +254,16 @@ export abstract class Replica {
     const { repair } = this.#options;
     if (repair && !repair.keepsOutvoted) this.state.damage.requireNotOutvoted();
     return { ...(await this.state.store.hashKv(revision)), ...this.agreement.provenance };
+  }
+
+  #othersDigests(): Promise<(string | undefined)[]> {
+    const { peers, isReachable } = this.#parts;
+    const others = this.state.membership.list().filter(({ id }) => id !== this.id && isReachable(id));
+    const ask = async (other: ClusterMember) =>
+      this.#options.digestsOf?.(peers.urlsOf(other)).catch(() => {
+        throw new MemberError('unhealthy', { detail: `member ${hexId(other.id)} has not said whether members differ` });
+      });
+    return Promise.all(others.map(ask));
   }
 
   /** Whether another member runs etcd, or has not connected yet and so may. */

@@ -29,7 +29,8 @@ export class RepairingCluster extends TestCluster {
   override optionsOf(member: TestMember): MemberOptions {
     const repair = this.repair && { fetchDatabase: this.#fetch.bind(this), hashOf: async (urls: readonly string[], _request: DatabaseRequest, revision: number) => this.#at(urls).member.hashForPeer(revision), damage: this.#damage, ...this.repair };
     const membersOf = async (urls: readonly string[]) => this.#at(urls).member.state.membership.list();
-    return { ...super.optionsOf(member), scrubBytesPerSecond: 2 ** 20, repair, membersOf };
+    const digestsOf = async (urls: readonly string[]) => this.#at(urls, false).member.agreement.digests;
+    return { ...super.optionsOf(member), scrubBytesPerSecond: 2 ** 20, repair, membersOf, digestsOf };
   }
 
   /** Waits until a member ends because of damage, and starts it again as the server does. */
@@ -51,9 +52,9 @@ export class RepairingCluster extends TestCluster {
     return new Set(hashes.map(({ hash }) => hash));
   }
 
-  #at(urls: readonly string[]): TestMember {
+  #at(urls: readonly string[], heedsSilence = true): TestMember {
     const source = this.running.find(({ id }) => urls.includes(`http://m${id}:2380`));
-    if (!source || this.silent.has(source.id)) throw new Error('unreachable');
+    if (!source || (heedsSilence && this.silent.has(source.id))) throw new Error('unreachable');
     return source;
   }
 

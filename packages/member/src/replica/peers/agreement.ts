@@ -38,13 +38,14 @@ export class Agreement {
   doubted: RangeHash | undefined;
   /** The latest compaction that another member has asked with. It fails on a member that has lost revisions. */
   askedFloor = 0;
-  /** @internal Asks the reachable members for their {@link digests}. */
-  othersDigests = async (): Promise<readonly (string | undefined)[]> => [];
+  /** @internal Asks the reachable members for their {@link digests}. Rejects if one of them does not respond. */
+  readonly othersDigests: () => Promise<readonly (string | undefined)[]>;
   readonly #state: MemberState;
   readonly #clock: Clock;
   readonly #notes: Notes;
 
-  constructor(state: MemberState, clock: Clock, notes: Notes) {
+  constructor(state: MemberState, clock: Clock, notes: Notes, othersDigests: Agreement['othersDigests']) {
+    this.othersDigests = othersDigests;
     this.#state = state;
     this.#clock = clock;
     this.#notes = notes;
@@ -64,11 +65,11 @@ export class Agreement {
   }
 
   /**
-   * @internal Whether a member was found to have other keys, and no majority has outvoted it. A copy asks the others,
-   * because it may have the keys of one that has found that.
+   * @internal Whether this member, or one that it reaches, has found other keys at `id`, and no majority has decided.
+   * The others count because this member may have been down then, or may have copied their keys since.
    */
   async mayBeRight(id: bigint): Promise<boolean> {
-    const others = this.#notes.copy ? await this.othersDigests() : [];
+    const others = await this.othersDigests();
     return [this.digests, ...others].some((digests) => new URLSearchParams(digests).has('disputed', hexId(id)));
   }
 

@@ -188,7 +188,6 @@ export class CorruptionChecks {
   }
 
   #compareStates(comparison: StateComparison): void {
-    this.#member.agreement.othersDigests = () => comparison.othersDigests();
     this.#repeat(this.#staggered(stateRoundMs), () => comparison.round());
   }
 

@@ -190,6 +190,16 @@ it('a wrong member and its copy neither outvote the right one nor keep it from s
   await expect(cluster.finish(copy.member.replacements.replace(memberOf(right.id)))).rejects.toThrow('has not said');
 });
 
+it('a member that has compared nothing refuses a replacement because of a dispute that another has noted', async () => {
+  const cluster = await started();
+  const [witness, lost] = cluster.followers as [TestMember, TestMember];
+  const disputed = { [lost.id.toString(16)]: [{ from: 1, to: 2 }] };
+  await cluster.finish(witness.member.databaseNotes.note({ disputed }));
+  await expect(replace(cluster, lost)).rejects.toThrow('had other keys, and no quorum says who is right');
+  await cluster.finish(witness.member.databaseNotes.note({ disputed: undefined }));
+  await expect(replace(cluster, lost)).resolves.toMatchObject({ isLearner: true });
+});
+
 it('a member may be right once it agrees where it was outvoted, and a note of that is repeated if it fails', async () => {
   const cluster = await started();
   const [odd, third] = cluster.followers as [TestMember, TestMember];

@@ -5,7 +5,6 @@ import type { ClusterMember } from '@quorate/snapshot';
 import type { ClusterView } from '../../boot/join/joiner.ts';
 import { type StatePart, stateParts } from '../../replica/peers/agreement.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { MemberError } from '../../state/member-error.ts';
 
 /** Time between two rounds, in milliseconds. */
 export const stateRoundMs = 10_000;
@@ -36,27 +35,13 @@ export class StateComparison {
   }
 
   async round(): Promise<void> {
-    const { state, agreement } = this.#member;
+    const { id, state, agreement } = this.#member;
     for (const ids of Object.values(agreement.differingIn)) {
       for (const other of ids) if (!state.membership.get(other)) ids.delete(other);
     }
     // What is known about a member stays while it does not respond.
-    await Promise.allSettled(this.#others.map((other) => this.#compareWith(other)));
-  }
-
-  /** The digests of the reachable members. Rejects if one of them does not respond. */
-  async othersDigests(): Promise<readonly (string | undefined)[]> {
-    const asked = this.#others.map(({ id, peerUrls }) =>
-      this.#options.viewOf(peerUrls).catch(() => {
-        throw new MemberError('unhealthy', { detail: `member ${hexId(id)} has not said whether members differ` });
-      }),
-    );
-    return (await Promise.all(asked)).map((view) => view.digests);
-  }
-
-  get #others(): readonly ClusterMember[] {
-    const { id, state } = this.#member;
-    return state.membership.list().filter((other) => other.id !== id && this.#options.isReachable(other.id));
+    const others = state.membership.list().filter((other) => other.id !== id && this.#options.isReachable(other.id));
+    await Promise.allSettled(others.map((other) => this.#compareWith(other)));
   }
 
   async #compareWith({ id, peerUrls }: ClusterMember): Promise<void> {

@@ -26,7 +26,7 @@ export interface ReplacementsOptions
   readonly isDamaged: () => boolean;
   /** Whether the alarm CORRUPT is raised for a member or, with id 0, for the whole cluster. */
   readonly isCorrupt: (id: bigint) => boolean;
-  /** Whether a member was found to have other keys than this one, and no majority has outvoted it. */
+  /** Whether a member was found to have other keys, and no majority has outvoted it. */
   readonly mayBeRight?: (id: bigint) => boolean | Promise<boolean>;
   /** @internal The members that may run etcd 3.5, which refuses a second learner whatever `learnersMax` says. */
   readonly possibleEtcds35?: () => readonly ClusterMember[];
@@ -74,9 +74,11 @@ export class Replacements {
   }
 
   async #replace(claimed: ClusterMember): Promise<ClusterMember> {
-    const { membership, barrier, logger, propose } = this.#options;
+    const { membership, barrier, isReachable, logger, propose } = this.#options;
     await barrier();
-    const mayBeRight = membership.get(claimed.id) && (await this.#options.mayBeRight?.(claimed.id));
+    // A member that still runs is refused below for that, so nobody needs to be asked about it.
+    const mayBeRight =
+      membership.get(claimed.id) && (isReachable(claimed.id) || (await this.#options.mayBeRight?.(claimed.id)));
     const lost = { ...claimed, isLearner: (membership.get(claimed.id) ?? claimed).isLearner };
     const successor = successorOf(lost);
     const added = membership.get(successor.id);
