@@ -63,10 +63,9 @@ class Boot {
   readonly actions: Record<Action, (found: Found, reason: string) => Promise<Outcome>> = {
     start: () => openState(this.#options, this.#open, this.#delegate),
     'start-with-doubt': async (found, reason) => {
-      const { recovery } = this.#open;
-      if (!recovery.log.doubt) await recovery.changeLog({ kind: 'doubted', doubt: 'unchecked' });
+      await this.#doubtLog();
       // The keys that were wrong are gone.
-      if (found.database === 'none') await recovery.forgetDamage();
+      if (found.database === 'none') await this.#open.recovery.forgetDamage();
       return this.actions.start(found, reason);
     },
     stop: async (found, reason) => {
@@ -74,13 +73,13 @@ class Boot {
       throw refusal ?? stopError(this.#options, this.#directory.layout, this.#files?.log, found, reason);
     },
     replay: async () => {
-      await this.#noteCopy();
+      await this.#doubtLog('copied');
       const log = await logFromDatabase(this.#open);
       if (log && this.#files) this.#files = { ...this.#files, log };
       return { database: log ? 'intact' : 'old' };
     },
     adopt: async () => {
-      await this.#noteCopy();
+      await this.#doubtLog('copied');
       return (await adoptDatabase(this.#open)) ? this.#lookAgain() : { log: 'short' };
     },
     fetch: async ({ problem }) => {
@@ -89,8 +88,9 @@ class Boot {
       this.#hasFetched = true;
       return refusal ? { past: 'fetch-tried', problem: `${problem}; ${refusal}` } : { past: 'fetched' };
     },
-    install: () => this.#install(false),
-    'install-with-doubt': () => this.#install(true),
+    install: () => this.#install(),
+    // The doubt comes first: once the copy is noted, a start that follows a crash does not judge the old database.
+    'install-with-doubt': () => this.#doubtLog().then(() => this.#install()),
     bootstrap: async () => (await this.#others()).bootstrap(),
     'find-successor': async ({ past }) => {
       const find = past === 'removed' ? successorOfRemoved : successorOfFounder;
@@ -188,13 +188,14 @@ class Boot {
     return { cause: undefined, ...found };
   }
 
-  /** Files that were restored in place show that they are copies only by not fitting together. */
-  #noteCopy(): Promise<void> {
-    return this.#open.recovery.changeLog({ kind: 'doubted', doubt: 'copied' });
+  /** `copied` is for files that were restored in place, which show that only by not fitting together. */
+  async #doubtLog(doubt?: 'copied'): Promise<void> {
+    const { recovery } = this.#open;
+    if (doubt || !recovery.log.doubt) await recovery.changeLog({ kind: 'doubted', doubt: doubt ?? 'unchecked' });
   }
 
-  async #install(hasDoubt: boolean): Promise<Outcome> {
-    const isInstalled = await installDatabase(this.#open, hasDoubt, !this.#hasFetched);
+  async #install(): Promise<Outcome> {
+    const isInstalled = await installDatabase(this.#open, !this.#hasFetched);
     return { ...(isInstalled && (await this.#lookAgain())), past: this.#hasFetched ? 'fetch-tried' : 'none' };
   }
 

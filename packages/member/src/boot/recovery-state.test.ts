@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { TestCluster } from '../testdata/test-cluster.ts';
 
@@ -26,4 +27,22 @@ it('a member that has stopped writes no notes, because the file belongs to its n
   await leader.restart();
   await expect(cluster.finish(notes.note({ disputed }))).rejects.toThrow('server stopped');
   expect(stored()).not.toContain('disputed');
+});
+
+it('each note has one owner, and only the start and the guard of the log report events of the log', () => {
+  const root = new URL('..', import.meta.url);
+  const sources = globSync('**/*.ts', { cwd: root, exclude: ['**/*.test.ts', 'testdata'] }).sort();
+  const filesWith = (call: RegExp) => sources.filter((path) => call.test(readFileSync(new URL(path, root), 'utf8')));
+  const writersOf = (notes: string) => filesWith(new RegExp(`\\.note\\([^;]*\\b(${notes})\\b`));
+  expect(writersOf('donor|replacing')).toEqual(['boot/recovery-state.ts']);
+  expect(writersOf('disputed')).toEqual(['tasks/comparison/disputes.ts']);
+  expect(writersOf('firstCluster|overruled')).toEqual(['tasks/before-serving/second-cluster.ts']);
+  expect(writersOf('updatedTo')).toEqual(['tasks/before-serving/peer-url-update.ts']);
+  expect(filesWith(/\b(changeDatabase|logAfter|databaseAfter)\(/)).toEqual([
+    'boot/recovery-state.ts',
+    'boot/statuses.ts',
+  ]);
+  expect(filesWith(/\.changeLog\(/).filter((path) => !/^boot\/[^/]+$/.test(path))).toEqual([
+    'replica/voting/log-guard.ts',
+  ]);
 });

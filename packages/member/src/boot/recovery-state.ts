@@ -182,6 +182,11 @@ export class RecoveryState {
     return this.#notes.copy;
   }
 
+  /** @internal Call it before a database becomes `db.fetched`. */
+  noteDonor(id: bigint | undefined): Promise<void> {
+    return this.note({ donor: id === undefined ? undefined : hexId(id) });
+  }
+
   /** Call it before another member's database takes the place of this one's. */
   noteCopy(from?: bigint, revision?: number): Promise<void> {
     const copy = { from: from === undefined ? undefined : hexId(from), revision };
@@ -227,12 +232,8 @@ export class RecoveryState {
       await this.forgetDamage();
     }
     const { copy } = this;
-    if (copy && copy.revision === undefined) {
-      await this.changeDatabase(
-        { kind: 'copied', copy: { ...copy, revision: state.store.revision } },
-        { donor: undefined },
-      );
-    }
+    const opened = copy && copy.revision === undefined && { ...copy, revision: state.store.revision };
+    if (opened) await this.changeDatabase({ kind: 'copied', copy: opened }, { donor: undefined });
     if (this.#notes.replacing) await this.noteReplacing(undefined);
     state.damage.onChange(() => {
       const { found, isOutvoted } = state.damage;

@@ -116,7 +116,13 @@ export const repairMutants: readonly Mutant[] = [
     name: 'unknown-position-votes',
     bug: 'a member whose database cannot show that its log is complete votes with that log',
     known: earlier,
-    edits: [{ file: 'packages/member/src/boot/boot-member.ts', find: '#install(true)', replace: '#install(false)' }],
+    edits: [
+      {
+        file: 'packages/member/src/boot/boot-member.ts',
+        find: 'this.#doubtLog().then(',
+        replace: 'Promise.resolve().then(',
+      },
+    ],
     scenario: recoveryDrill('older log in a bare quorum', lostCommit),
   },
   {

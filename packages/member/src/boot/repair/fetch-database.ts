@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Database, type OpeningScan, type ReadTransaction } from '@quorate/bbolt';
 import { assert, type Disk, pause } from '@quorate/ports';
-import { ConfChange, EntryType, hexId, KeyValue } from '@quorate/protocol';
+import { ConfChange, EntryType, KeyValue } from '@quorate/protocol';
 import { repairsMaxDefault } from '@quorate/protocol/internal';
 import {
   type ClusterMember,
@@ -148,7 +148,7 @@ async function fetchFrom(donor: Donor, sent: AsyncIterable<Uint8Array>, options:
     const { index, ...stored } = await readUsable(disk, path, log.memberId, indexMin, true);
     const listed = stored.isVersioned ? undefined : await options.repair?.membersOf?.(donor.peerUrls);
     if (listed) await correctFetchedMembers(disk, path, stored, listed);
-    await recovery.note({ donor: donor.id === undefined ? undefined : hexId(donor.id) });
+    await recovery.noteDonor(donor.id);
     await disk.rename(path, layout.fetchedPath);
     await disk.syncDirectory(layout.snapDirectory);
     logger.info('fetched a database to replace the damaged one', { 'peer-urls': donor.peerUrls, index });

@@ -1,6 +1,6 @@
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { DiskError, mark } from '@quorate/ports';
-import { RaftSnapshot } from '@quorate/protocol';
+import { parseHexId, RaftSnapshot } from '@quorate/protocol';
 import { encodeMembershipStore, saveSnapFile } from '@quorate/snapshot';
 import { FatalMemberError, mismatchAdvice } from '../../state/member-error.ts';
 import type { MemberFiles } from '../boot-log.ts';
@@ -21,7 +21,7 @@ import { fetchedMembership } from './fetched-members.ts';
  *
  * The fetched file is renamed last. Until then a crash makes the next start repeat all steps.
  */
-export async function installDatabase(files: BootOptions & MemberFiles, hasDoubt: boolean, isContinued: boolean) {
+export async function installDatabase(files: BootOptions & MemberFiles, isContinued: boolean) {
   const { disk, logger, layout, log, recovery } = files;
   const { databasePath, snapDirectory } = layout;
   const { snapshot, hardState } = log;
@@ -41,9 +41,7 @@ export async function installDatabase(files: BootOptions & MemberFiles, hasDoubt
   mark('a fetched database is installed');
   await recovery.countRepairs(index, isContinued);
   await removeSetAside(disk, files);
-  // The doubt comes first: once the copy is noted, a start that follows a crash does not judge the old database again.
-  if (hasDoubt && !recovery.log.doubt) await recovery.changeLog({ kind: 'doubted', doubt: 'unchecked' });
-  await recovery.changeDatabase({ kind: 'copied', copy: { from: recovery.notes.donor } });
+  await recovery.noteCopy(parseHexId(recovery.notes.donor ?? ''));
   const names = await disk.list(snapDirectory);
   if (loggedTerm !== term) mark('a fetched database is ahead of the log');
   // etcd finds the beginning of a purged log only through a `.snap` file.
