@@ -41,16 +41,26 @@ export function isOutage(error: unknown): boolean {
   return isTransient(code) || code === 'timeout' || code === 'deadline-exceeded' || code === 'canceled';
 }
 
-/** How the calls of an operation are made that waits through outages, unless `connectTimeoutMs` forbids that. */
-export function patienceWith(connectTimeoutMs: number | undefined): {
+interface Operation {
+  /** Whether it waits through outages at all. A finite `connectTimeoutMs` still ends the wait for a connection. */
+  readonly isPatient: boolean;
+  readonly connectTimeoutMs: number | undefined;
+  readonly signal: AbortSignal | undefined;
+  /** Whether an error says that its lease is gone, and that another attempt gets a new one. */
+  readonly needsNewLease: (error: unknown) => boolean;
+}
+
+/** The time limit for each call of an operation that holds a lease, and the errors after which it starts over. */
+export function patienceWith({ isPatient, connectTimeoutMs, signal, needsNewLease }: Operation): {
   readonly timeoutMs: number | undefined;
-  isCurable(error: unknown): boolean;
+  isRetried(error: unknown): boolean;
 } {
   const limitsConnecting = Number(connectTimeoutMs) < Infinity;
+  const isCurable = (error: unknown) =>
+    isEtcdError(error) && error.code === 'unreachable' ? !limitsConnecting : isOutage(error) || needsNewLease(error);
   return {
     // Otherwise the time limit of one call could cut the wait for a connection short.
-    timeoutMs: limitsConnecting ? Infinity : undefined,
-    isCurable: (error: unknown): boolean =>
-      isEtcdError(error) && error.code === 'unreachable' ? !limitsConnecting : isOutage(error),
+    timeoutMs: isPatient && limitsConnecting ? Infinity : undefined,
+    isRetried: (error) => isPatient && !signal?.aborted && isCurable(error),
   };
 }

@@ -103,13 +103,14 @@ class KeptRegistration extends EventEmitter<RegistrationEvents> implements Regis
 
   async start(options: CallOptions): Promise<void> {
     const context = contextOf(this.#store);
-    const { timeoutMs, isCurable } = patienceWith(options.connectTimeoutMs ?? context.connectTimeoutMs);
+    const { timeoutMs, isRetried } = patienceWith({
+      // With a time limit, the calls themselves wait that long, and their error names the cause.
+      isPatient: !Number.isFinite(Number(options.timeoutMs)),
+      connectTimeoutMs: options.connectTimeoutMs ?? context.connectTimeoutMs,
+      signal: options.signal,
+      needsNewLease: (error) => isEtcdError(error) && error.code === 'lease-not-found',
+    });
     const write = () => this.#write({ ...options, timeoutMs: options.timeoutMs ?? timeoutMs });
-    // With a time limit, the calls themselves wait that long, and their error names the cause.
-    const isRetried = (error: unknown) =>
-      !Number.isFinite(Number(options.timeoutMs)) &&
-      !options.signal?.aborted &&
-      (isCurable(error) || (isEtcdError(error) && error.code === 'lease-not-found'));
     try {
       this.#keeping = this.#keep(await untilAnswered(context, options.signal, write, isRetried));
     } catch (error) {

@@ -54,16 +54,14 @@ export function holdPlace(
 ): Promise<HeldPlace | undefined> {
   const context = contextOf(store);
   const { connectTimeoutMs = context.connectTimeoutMs, endpoint, requireLeader, ttlSeconds } = options;
-  const isPatient = !onlyIfFree || options.timeoutMs !== undefined;
-  const patience = patienceWith(connectTimeoutMs);
-  const timeoutMs = isPatient ? patience.timeoutMs : undefined;
-  const route = { connectTimeoutMs, endpoint, requireLeader, timeoutMs };
   const ownsSession = options.session === undefined;
-  const isCurable = (error: unknown) => {
-    if (!isPatient || options.signal?.aborted) return false;
-    if (error instanceof LeaseLostError) return ownsSession && isOutage(error.cause);
-    return patience.isCurable(error);
-  };
+  const { timeoutMs, isRetried } = patienceWith({
+    isPatient: !onlyIfFree || options.timeoutMs !== undefined,
+    connectTimeoutMs,
+    signal: options.signal,
+    needsNewLease: (error) => ownsSession && error instanceof LeaseLostError && isOutage(error.cause),
+  });
+  const route = { connectTimeoutMs, endpoint, requireLeader, timeoutMs };
   const attempt = async (signal: AbortSignal | undefined) => {
     const session =
       options.session ??
@@ -73,7 +71,7 @@ export function holdPlace(
     const stop = signal === undefined ? session.signal : AbortSignal.any([signal, session.signal]);
     return await holdIn({ store, name, session, route, ownsSession }, value, onlyIfFree, stop);
   };
-  const hold = ({ signal }: HoldOptions) => untilAnswered(context, signal, () => attempt(signal), isCurable);
+  const hold = ({ signal }: HoldOptions) => untilAnswered(context, signal, () => attempt(signal), isRetried);
   return withinTimeLimit(context.clock, `waiting for ${text(name)}`, options, hold, 0);
 }
 
