@@ -34,7 +34,7 @@ it('each note has one owner, and only the start and the guard of the log report 
   const sources = globSync('**/*.ts', { cwd: root, exclude: ['**/*.test.ts', 'testdata'] }).sort();
   const filesWith = (call: RegExp) => sources.filter((path) => call.test(readFileSync(new URL(path, root), 'utf8')));
   const writersOf = (notes: string) => filesWith(new RegExp(`\\.note\\([^;]*\\b(${notes})\\b`));
-  expect(writersOf('donor|replacing')).toEqual(['boot/recovery-state.ts']);
+  expect(writersOf('replacing')).toEqual(['boot/recovery-state.ts']);
   expect(writersOf('disputed')).toEqual(['tasks/comparison/disputes.ts']);
   expect(writersOf('firstCluster|overruled')).toEqual(['tasks/before-serving/second-cluster.ts']);
   expect(writersOf('updatedTo')).toEqual(['tasks/before-serving/peer-url-update.ts']);

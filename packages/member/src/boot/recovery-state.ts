@@ -30,7 +30,7 @@ const retryMs = 5_000;
 
 /** What the log and the database cannot show, besides their statuses. */
 interface OtherNotes {
-  /** The member that `db.fetched` came from. */
+  /** Earlier releases noted where `db.fetched` came from. It is dropped. */
   readonly donor?: string | undefined;
   /** The member that this one has asked to replace, as JSON. Its successor has never run on this disk. */
   readonly replacing?: string | undefined;
@@ -102,6 +102,7 @@ export class RecoveryState {
         owner === (own ?? owner) && { wrong: { problem, trusted: ids.match(/\w+/g) ?? [] } }),
       ...(replacing !== undefined && { replacing }),
       ...notes,
+      donor: undefined,
       owner: own ?? notes.owner,
     };
     this.#log = logStatusOf(this.#notes);
@@ -182,11 +183,6 @@ export class RecoveryState {
     return this.#notes.copy;
   }
 
-  /** @internal Call it before a database becomes `db.fetched`. */
-  noteDonor(id: bigint | undefined): Promise<void> {
-    return this.note({ donor: id === undefined ? undefined : hexId(id) });
-  }
-
   /** Call it before another member's database takes the place of this one's. */
   noteCopy(from?: bigint, revision?: number): Promise<void> {
     const copy = { from: from === undefined ? undefined : hexId(from), revision };
@@ -232,8 +228,8 @@ export class RecoveryState {
       await this.forgetDamage();
     }
     const { copy } = this;
-    const opened = copy && copy.revision === undefined && { ...copy, revision: state.store.revision };
-    if (opened) await this.changeDatabase({ kind: 'copied', copy: opened }, { donor: undefined });
+    const { revision } = state.store;
+    if (copy && copy.revision === undefined) await this.changeDatabase({ kind: 'copied', copy: { ...copy, revision } });
     if (this.#notes.replacing) await this.noteReplacing(undefined);
     state.damage.onChange(() => {
       const { found, isOutvoted } = state.damage;

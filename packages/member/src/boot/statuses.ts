@@ -55,7 +55,7 @@ export function logAfter(before: LogStatus, event: LogEvent): LogStatus {
 export interface DatabaseCopyNote {
   /** The member that gave it, in hexadecimal; undefined if that is not known. */
   readonly from?: string | undefined;
-  /** Later revisions are this member's own work. Undefined until the copy is open. */
+  /** Its revision when it was first opened. Undefined until then, so while its installation may be incomplete. */
   readonly revision?: number | undefined;
 }
 
@@ -68,7 +68,7 @@ export interface DatabaseNotes {
 
 /**
  *     own        Its hash is an opinion of its own in a comparison.
- *     copy       It came from another member, so it proves nothing by agreeing with that one.
+ *     copy       It came from another member, so its hash counts only where others confirm it.
  *     wrong      It contradicts itself, and is given to no other member. It may be a copy as well.
  *     outvoted   The same, because a majority has other keys. No client sees it, and only that majority replaces it.
  */

@@ -28,7 +28,7 @@ it.each([
   ['a<2 a b', [0n]],
   ['a<? a b', [0n]],
   ['a<3 a<3 b', [0n]],
-  ['a<3 a b', [3n]],
+  ['a<3 a b', [0n]],
   ['a<3 a b<2', [0n]],
   ['a<2 a a<1 b b', [0n]],
   ['a<2 a a b b', [4n, 5n]],
@@ -36,7 +36,7 @@ it.each([
   expect(verdictOn(members).suspectIds).toEqual(suspectIds);
 });
 
-it('a learner has no voice, but can be outvoted', () => {
+it('a learner does not count for a majority, but can be outvoted', () => {
   expect(verdictOn('a b - a', 1).suspectIds).toEqual([0n]);
   expect(verdictOn('a<2 a b a', 1).suspectIds).toEqual([0n]);
   expect(verdictOn('a a - b', 1).suspectIds).toEqual([4n]);
@@ -44,7 +44,8 @@ it('a learner has no voice, but can be outvoted', () => {
 
 it.each([
   ['a<2 a -', false],
-  ['a<2 - a', true],
+  ['a<2 - a', false],
+  ['a<2 a a', true],
   ['a<? - a', false],
   ['a<? a a - -', true],
   ['a<2 - a - -', false],

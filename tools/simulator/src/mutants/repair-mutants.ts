@@ -185,7 +185,7 @@ export const repairMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/member/src/state/hash-comparison.ts',
-        find: '(!one.isCopy || isConfirmed(one, same, opinions, voterIds))',
+        find: '(!one.isCopy || confirmsCopies)',
         replace: 'true',
       },
     ],

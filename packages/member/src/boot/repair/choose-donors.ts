@@ -6,7 +6,6 @@ const attemptsMax = 3;
 
 /** Another member, which may give its database. */
 export interface Donor {
-  readonly id?: bigint;
   readonly peerUrls: readonly string[];
   readonly isLearner?: boolean;
 }
@@ -76,7 +75,7 @@ async function compare(donors: readonly Donor[], voters: number, hashOf: HashOf,
 
 function agreeing(answers: readonly DonorHash[], voters: number, revision: number): readonly DonorHash[] {
   // A member without a database may not know the others' ids, so they are numbered.
-  const opinions = answers.map((answer, at) => ({ ...answer, memberId: BigInt(at + 1), sourceId: undefined }));
+  const opinions = answers.map((answer, at) => ({ ...answer, memberId: BigInt(at + 1) }));
   const answering = opinions.filter(({ donor }) => !donor.isLearner).map(({ memberId }) => memberId);
   const { suspectIds } = judge(
     opinions,

@@ -109,9 +109,9 @@ async function knownPeers({ disk, repair, layout, log, recovery }: BootOptions &
     else if (change?.kind === 'update') peers.set(change.id, change.peerUrls);
   }
   peers.delete(log.memberId);
-  const named = [...peers].flatMap(([id, peerUrls]) => (trustedIds?.includes(id) === false ? [] : [{ id, peerUrls }]));
-  const all = [...(trustedIds ? [] : (repair?.knownPeerUrls ?? [])).map((peerUrls) => ({ peerUrls })), ...named];
-  return [...new Map(all.map((donor) => [donor.peerUrls.join(), donor])).values()];
+  const named = [...peers].flatMap(([id, peerUrls]) => (trustedIds?.includes(id) === false ? [] : [peerUrls]));
+  const all = [...(trustedIds ? [] : (repair?.knownPeerUrls ?? [])), ...named];
+  return [...new Map(all.map((peerUrls) => [peerUrls.join(), { peerUrls }])).values()];
 }
 
 /** Deletes the databases that repairs have set aside, but only if a comparison has confirmed the result. */
@@ -136,7 +136,7 @@ async function requireSpace({ repair, layout }: FetchOptions, bytes: number): Pr
 }
 
 async function fetchFrom(donor: Donor, sent: AsyncIterable<Uint8Array>, options: FetchOptions): Promise<void> {
-  const { disk, logger, layout, log, recovery, indexMin } = options;
+  const { disk, logger, layout, log, indexMin } = options;
   const removeUnchecked = async () => {
     const left = await findReceivedDatabase(disk, layout.snapDirectory, uncheckedIndex);
     if (left) await disk.remove(left);
@@ -148,7 +148,6 @@ async function fetchFrom(donor: Donor, sent: AsyncIterable<Uint8Array>, options:
     const { index, ...stored } = await readUsable(disk, path, log.memberId, indexMin, true);
     const listed = stored.isVersioned ? undefined : await options.repair?.membersOf?.(donor.peerUrls);
     if (listed) await correctFetchedMembers(disk, path, stored, listed);
-    await recovery.noteDonor(donor.id);
     await disk.rename(path, layout.fetchedPath);
     await disk.syncDirectory(layout.snapDirectory);
     logger.info('fetched a database to replace the damaged one', { 'peer-urls': donor.peerUrls, index });

@@ -1,6 +1,6 @@
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { DiskError, mark } from '@quorate/ports';
-import { parseHexId, RaftSnapshot } from '@quorate/protocol';
+import { RaftSnapshot } from '@quorate/protocol';
 import { encodeMembershipStore, saveSnapFile } from '@quorate/snapshot';
 import { FatalMemberError, mismatchAdvice } from '../../state/member-error.ts';
 import type { MemberFiles } from '../boot-log.ts';
@@ -41,7 +41,7 @@ export async function installDatabase(files: BootOptions & MemberFiles, isContin
   mark('a fetched database is installed');
   await recovery.countRepairs(index, isContinued);
   await removeSetAside(disk, files);
-  await recovery.noteCopy(parseHexId(recovery.notes.donor ?? ''));
+  await recovery.noteCopy();
   const names = await disk.list(snapDirectory);
   if (loggedTerm !== term) mark('a fetched database is ahead of the log');
   // etcd finds the beginning of a purged log only through a `.snap` file.

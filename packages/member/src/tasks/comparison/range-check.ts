@@ -13,7 +13,7 @@ export const roundMs = 5_000;
 /** A pass over the old data takes about 11 hours at most. What is written meanwhile is read by the next one. */
 const roundsPerPass = (11 * 3_600_000) / roundMs;
 
-/** Work for old data in a round, in bytes. A copy does more, because it has no voice until it is through. */
+/** Work for old data in a round, in bytes. A copy does more, because it counts for no majority until then. */
 const oldBytesMin = 2 ** 19;
 const copyBytesMin = 3 * 2 ** 20;
 
