@@ -82,12 +82,13 @@ export async function inspect(options: BootOptions, files: MemberFiles): Promise
     const { index, term } = await readPosition(disk, path);
     const at = `${path} is at entry ${index}, but`;
     const short = `${at} ${ends}: they do not belong together, or the log lost its end`;
-    const isCopy = doubt === 'copied' || log.isRetouched;
-    if (index > lastIndex) return { ...found, ...(isCopy ? { database: 'ahead' } : { log: 'short' }), problem: short };
+    const wasCopied = doubt === 'copied' || log.isRetouched;
+    if (index > lastIndex)
+      return { ...found, ...(wasCopied ? { database: 'ahead' } : { log: 'short' }), problem: short };
     if (index >= log.snapshot.index) return found;
     const problem = `${noSnapshotDatabase}: ${at} the log begins after ${log.snapshot.index}: the entries in between are lost`;
     // A restored database must not be replaced with that of the old cluster.
-    return { ...found, database: term === foundingTerm ? 'foreign' : isCopy ? 'behind' : 'old', problem };
+    return { ...found, database: term === foundingTerm ? 'foreign' : wasCopied ? 'behind' : 'old', problem };
   } catch (error) {
     if (!damageIn(error)) throw error;
     return isNew ? found : { ...found, database: 'unreadable', problem: problemIn(error), cause: error };

@@ -1,4 +1,4 @@
-import { DiskError, mark } from '@quorate/ports';
+import { mark } from '@quorate/ports';
 import { foundingTerm } from '@quorate/protocol';
 import { readWal } from '@quorate/wal';
 import { loggedMembers } from '../state/cluster/logged-members.ts';
@@ -7,7 +7,7 @@ import { loggedPast } from './boot-members.ts';
 import type { BootOptions } from './boot-options.ts';
 import { readPosition, readUsable } from './repair/fetch-database.ts';
 import { withListed } from './repair/fetched-members.ts';
-import { recordAsSnapshot } from './repair/install-database.ts';
+import { recordAsSnapshot, unlessDiskFails } from './repair/install-database.ts';
 
 // A backup of a running member reads the database and the log at different times. The later one has all that the
 // earlier one has, so the member continues from that. It is in doubt either way, because its files are copies.
@@ -19,9 +19,9 @@ type Files = BootOptions & MemberFiles;
  */
 export async function logFromDatabase({ disk, layout, log }: Files): Promise<BootedLog | undefined> {
   const { index } = await readPosition(disk, layout.databasePath);
-  const place = { disk, directory: layout.walDirectory, onShort() {} };
+  const reading = { disk, directory: layout.walDirectory, onShort() {} };
   const snapshot = log.snapshots.findLast((record) => record.index <= index);
-  const { entries = [] } = (snapshot && (await readWal({ ...place, from: snapshot }).catch(unlessDiskFails))) ?? {};
+  const { entries = [] } = (snapshot && (await readWal({ ...reading, from: snapshot }).catch(unlessDiskFails))) ?? {};
   const hasNoGap = entries.at(-1)?.index === log.snapshot.index + log.entries.length;
   if (!snapshot || !hasNoGap || entries[log.snapshot.index - snapshot.index - 1]?.term !== log.snapshot.term) return;
   mark('a copied database is behind the snapshot of its log');
@@ -44,8 +44,4 @@ export async function adoptDatabase(files: Files): Promise<boolean> {
   await recordAsSnapshot(files, { ...database, members: logged ?? database.members });
   logger.warn('the log is an older copy than the database, and continues from there', { index: database.index });
   return true;
-}
-
-function unlessDiskFails(error: unknown): undefined {
-  if (error instanceof DiskError) throw error;
 }

@@ -130,7 +130,11 @@ export const repairMutants: readonly Mutant[] = [
     bug: 'a member with an older database exits at every start',
     known: earlier,
     edits: [
-      { file: findings, find: "term === foundingTerm ? 'foreign' : isCopy ? 'behind' : 'old'", replace: "'foreign'" },
+      {
+        file: findings,
+        find: "term === foundingTerm ? 'foreign' : wasCopied ? 'behind' : 'old'",
+        replace: "'foreign'",
+      },
     ],
     scenario: recoveryDrill('older database', stuck, { snapshotEntries: 5 }),
   },

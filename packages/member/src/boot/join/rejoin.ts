@@ -10,7 +10,7 @@ import type { Findings, Found } from '../decide.ts';
 import type { RecoveryOptions } from '../recovery-state.ts';
 import { bootstrapOf, ownUrlsIn, urlsOf, viewOf } from './bootstrap.ts';
 import type { ClusterView, InitialCluster, Joiner, MarkerFile, MemberBootstrap } from './joiner.ts';
-import { isBlank, type Report, reportOn, type Survey, selfIn, viewsIn } from './report-on.ts';
+import { isBlank, pastIn, type Report, reportOn, type Survey, selfIn, viewsIn } from './report-on.ts';
 import { countSelfReplacements } from './set-aside.ts';
 
 /** Pause between two rounds of questions, and between two reminders of why the member waits, in milliseconds. */
@@ -86,10 +86,8 @@ export class Rejoin {
     const certain = await this.#certainView(first);
     this.#report = certain ? reportOn(survey, certain) : first;
     this.#unmounted = certain && (await this.#findUnmounted());
-    const { peers, self } = this.#report;
-    const isOfAnother = peers === 'added' && (survey.marker?.memberId ?? self?.id) !== self?.id;
-    const past = survey.replacing ? 'replacing' : survey.marker && !isOfAnother ? 'has-run' : 'none';
-    return { peers, past, mount: this.#unmounted ? 'unproven' : 'present' };
+    const mount = this.#unmounted ? 'unproven' : 'present';
+    return { peers: this.#report.peers, past: pastIn(survey, this.#report), mount };
   }
 
   async #readMarker(): Promise<void> {

@@ -58,6 +58,12 @@ export function reportOn(survey: Survey, certain?: ClusterView): Report {
   return { ...added, checks: silent ? ['quorum'] : ['quorum', 'all-expect-it'] };
 }
 
+/** A machine that is added again still has the marker file of its former id, which says nothing about the new one. */
+export function pastIn({ replacing, marker }: Survey, { peers, self }: Report): Findings['past'] {
+  const isOfAnother = peers === 'added' && (marker?.memberId ?? self?.id) !== self?.id;
+  return replacing ? 'replacing' : marker && !isOfAnother ? 'has-run' : 'none';
+}
+
 /** Whether nothing on its disk says that the member has run before. */
 export function isBlank({ isEmpty, replacing, marker }: Pick<Survey, 'isEmpty' | 'replacing' | 'marker'>): boolean {
   return isEmpty && !replacing && !marker;

@@ -1,7 +1,7 @@
 import type { Logger } from '@quorate/ports';
 import { judge, type MemberHash } from '../../state/hash-comparison.ts';
 
-/** A compaction between two questions makes the answers incomparable. */
+/** A compaction between two questions makes the responses incomparable. */
 const attemptsMax = 3;
 
 /** Another member, which may give its database. */
@@ -51,21 +51,21 @@ async function compare(donors: readonly Donor[], voters: number, hashOf: HashOf,
   for (let attempt = 1; ; attempt++) {
     const current = await ask(donors, 0, hashOf);
     if (current.length === 0) return undefined;
-    const compactRevision = Math.max(...current.map((answer) => answer.compactRevision));
-    const isComparable = (answer: DonorHash) => answer.compactRevision === compactRevision;
+    const compactRevision = Math.max(...current.map((response) => response.compactRevision));
+    const isComparable = (response: DonorHash) => response.compactRevision === compactRevision;
     const recent = current.filter(isComparable);
-    const revision = Math.min(...recent.map((answer) => answer.revision));
-    const ahead = recent.filter((answer) => answer.revision > revision).map(({ donor }) => donor);
-    const answers = [
+    const revision = Math.min(...recent.map((response) => response.revision));
+    const ahead = recent.filter((response) => response.revision > revision).map(({ donor }) => donor);
+    const responses = [
       ...(await ask(ahead, revision, hashOf)).filter(isComparable),
-      ...recent.filter((answer) => answer.revision === revision),
+      ...recent.filter((response) => response.revision === revision),
     ];
-    if (answers.length < current.length && attempt < attemptsMax) continue;
-    const chosen = agreeing(answers, voters, revision).map(({ donor }) => donor);
-    if (answers.length < current.length) {
+    if (responses.length < current.length && attempt < attemptsMax) continue;
+    const chosen = agreeing(responses, voters, revision).map(({ donor }) => donor);
+    if (responses.length < current.length) {
       logger.warn('cannot compare the keys of all other members before fetching a database', {
         reason: 'they were compacted in between, or stopped responding',
-        'compared-peer-urls': answers.flatMap(({ donor }) => donor.peerUrls),
+        'compared-peer-urls': responses.flatMap(({ donor }) => donor.peerUrls),
         'what-to-do': 'after the repair, compare the members with `quoratectl doctor`',
       });
     }
@@ -73,24 +73,24 @@ async function compare(donors: readonly Donor[], voters: number, hashOf: HashOf,
   }
 }
 
-function agreeing(answers: readonly DonorHash[], voters: number, revision: number): readonly DonorHash[] {
+function agreeing(responses: readonly DonorHash[], voters: number, revision: number): readonly DonorHash[] {
   // A member without a database may not know the others' ids, so they are numbered.
-  const opinions = answers.map((answer, at) => ({ ...answer, memberId: BigInt(at + 1) }));
-  const answering = opinions.filter(({ donor }) => !donor.isLearner).map(({ memberId }) => memberId);
+  const opinions = responses.map((response, at) => ({ ...response, memberId: BigInt(at + 1) }));
+  const responding = opinions.filter(({ donor }) => !donor.isLearner).map(({ memberId }) => memberId);
   const { suspectIds } = judge(
     opinions,
-    Array.from({ length: voters }, (_, at) => answering[at] ?? 0n),
+    Array.from({ length: voters }, (_, at) => responding[at] ?? 0n),
   );
   if (opinions.length > 0 && !suspectIds.includes(0n))
     return opinions.filter(({ memberId }) => !suspectIds.includes(memberId));
-  const hashes = answers.map(({ donor, hash }) => `${donor.peerUrls.join(',')}: ${hash}`).join('; ');
+  const hashes = responses.map(({ donor, hash }) => `${donor.peerUrls.join(',')}: ${hash}`).join('; ');
   throw new Error(`the other members' keys differ at revision ${revision}, and no majority agrees (${hashes})`);
 }
 
 async function ask(donors: readonly Donor[], revision: number, hashOf: HashOf): Promise<DonorHash[]> {
   const asked = donors.map(async (donor) => {
-    const answer = await hashOf(donor.peerUrls, revision).catch(() => undefined);
-    return answer && !answer.isOutvoted ? [{ ...answer, donor }] : [];
+    const response = await hashOf(donor.peerUrls, revision).catch(() => undefined);
+    return response && !response.isOutvoted ? [{ ...response, donor }] : [];
   });
   return (await Promise.all(asked)).flat();
 }

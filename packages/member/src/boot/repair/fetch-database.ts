@@ -83,13 +83,13 @@ export async function fetchWithPatience(options: BootOptions, files: MemberFiles
   const { index: indexMin, confState } = files.log.snapshot;
   const peers = await knownPeers({ ...options, ...files });
   const voters = Math.max(peers.length + 1, confState?.voters.length ?? 0);
-  const place = { indexMin, voters, signal: options.signal ?? new AbortController().signal };
+  const wanted = { indexMin, voters, signal: options.signal ?? new AbortController().signal };
   const { clock, disk, electionMs, logger } = options;
   // The others read their databases before they respond, and those are about as large as this one.
   const untilMs = clock.monotonicMs() + (await sizeOf(disk, files.layout.databasePath)) / installedBytesPerMsMin;
   for (let attempt = 1; ; attempt++) {
-    const refusal = await fetchDatabase(peers, { ...options, ...files, ...place }).then(() => undefined, problemIn);
-    const isOver = place.signal.aborted || (attempt >= attemptsMin && clock.monotonicMs() >= untilMs);
+    const refusal = await fetchDatabase(peers, { ...options, ...files, ...wanted }).then(() => undefined, problemIn);
+    const isOver = wanted.signal.aborted || (attempt >= attemptsMin && clock.monotonicMs() >= untilMs);
     if (refusal === undefined || isOver || peers.length === 0) return refusal;
     if (attempt % attemptsMin === 0) logger.warn('cannot repair the damaged database yet', { error: refusal });
     await pause(clock, electionMs);

@@ -25,9 +25,7 @@ export async function installDatabase(files: BootOptions & MemberFiles, isContin
   const { disk, logger, layout, log, recovery } = files;
   const { databasePath, snapDirectory } = layout;
   const { snapshot, hardState } = log;
-  const fetched = await readUsable(disk, layout.fetchedPath, log.memberId, snapshot.index).catch((error) => {
-    if (error instanceof DiskError) throw error;
-  });
+  const fetched = await readUsable(disk, layout.fetchedPath, log.memberId, snapshot.index).catch(unlessDiskFails);
   if (!fetched) return disk.remove(layout.fetchedPath).then(() => false);
   const { index, term } = fetched;
   const loggedTerm = index === snapshot.index ? snapshot.term : log.entries[index - snapshot.index - 1]?.term;
@@ -73,4 +71,8 @@ export async function recordAsSnapshot(
   // The record counts once the commit index has reached it. A vote belongs to its term.
   const ballot = term > hardState.term ? { term, vote: 0n } : hardState;
   await wal.append({ ...ballot, commit: Math.max(index, hardState.commit) }, []);
+}
+
+export function unlessDiskFails(error: unknown): undefined {
+  if (error instanceof DiskError) throw error;
 }

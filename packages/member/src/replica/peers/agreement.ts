@@ -5,7 +5,7 @@ import type { RecoveryState } from '../../boot/recovery-state.ts';
 import type { MemberHash, Provenance } from '../../state/hash-comparison.ts';
 import type { MemberState } from '../../state/member-state.ts';
 
-/** How long a member that is asked may take to apply what the asker has, and how often it looks, in milliseconds. */
+/** How long a member that is asked may take to apply what the asker has, and how often it polls, in milliseconds. */
 const catchUpMsMax = 2000;
 const catchUpPollMs = 50;
 

@@ -12,7 +12,7 @@ import type { LogGuard } from './log-guard.ts';
 import { PeerViews } from './peer-views.ts';
 import { endOf, overrulingTerms, type Verdict, verdictOn } from './voting-rule.ts';
 
-/** For how many election timeouts a member without a doubt holds out: a disk's older snapshot looks like a restart. */
+/** A disk that was rolled back looks like a restart. So any member waits this many timeouts for reachable voters. */
 const patienceElections = 3;
 
 /** A leader without a quorum steps down within two election timeouts. */
@@ -53,7 +53,7 @@ export class Abstention {
       const listed = booted.state.membership.get(id) ?? booted.bootstrap.members.find((each) => each.id === id);
       return (await options.membersOf?.(transport.urlsOf?.(id) ?? listed?.peerUrls ?? [])) ?? [];
     };
-    this.#views = new PeerViews({ clock, logger, membersOf, onAnswered: () => this.#release() });
+    this.#views = new PeerViews({ clock, logger, membersOf, onResponse: () => this.#release() });
     if (!booted.isRestart) this.endPatience();
   }
 

@@ -6,7 +6,7 @@ import type { MemberOptions } from '../member-options.ts';
 
 export interface PeerViewsOptions extends Pick<MemberOptions, 'clock' | 'logger'> {
   readonly membersOf: (id: bigint) => Promise<readonly ClusterMember[]>;
-  readonly onAnswered: () => void;
+  readonly onResponse: () => void;
 }
 
 /** The members that the peers in an election list. */
@@ -36,14 +36,14 @@ export class PeerViews {
   async ask(peerId: bigint, otherIds: readonly bigint[]): Promise<void> {
     if (this.#views.has(peerId)) return;
     this.#views.set(peerId, undefined);
-    const answers = await Promise.allSettled([...new Set([peerId, ...otherIds])].map(this.#options.membersOf));
-    for (const member of answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []))) {
+    const responses = await Promise.allSettled([...new Set([peerId, ...otherIds])].map(this.#options.membersOf));
+    for (const member of responses.flatMap((response) => (response.status === 'fulfilled' ? response.value : []))) {
       this.haveRun.set(member.id, this.haveRun.get(member.id) || hasRun(member));
     }
-    const [first] = answers;
+    const [first] = responses;
     if (first?.status === 'fulfilled') {
       this.#views.set(peerId, first.value);
-      this.#options.onAnswered();
+      this.#options.onResponse();
     } else {
       this.#views.delete(peerId);
       this.#warning.add({ 'remote-peer-id': hexId(peerId), error: String(first?.reason) });

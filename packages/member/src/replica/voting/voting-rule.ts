@@ -38,7 +38,7 @@ export interface Election {
   readonly isOutdated?: boolean;
   /** False if neither its files nor a peer name any voter. */
   readonly knowsVoters?: boolean;
-  /** Whether it has only just begun to hold out. A disk's older image looks like a restart. */
+  /** Whether it still waits for reachable voters without evidence, in case its disk was rolled back unnoticed. */
   readonly isPatient: boolean;
 }
 

@@ -31,7 +31,7 @@ export interface ComparisonOptions {
   readonly logger: Logger;
   /**
    * Gets another member's hash of its keys at a revision, through its peer URLs. Rejects if it refuses or does not
-   * answer in time: within `timeoutMs` if that is given.
+   * respond in time: within `timeoutMs` if that is given.
    */
   readonly hashOf: (urls: readonly string[], revision: number, timeoutMs?: number) => Promise<MemberHash>;
   /** If absent, no member runs etcd. */
@@ -110,13 +110,13 @@ export class Comparison {
     /** The members with which no other hash could be compared either. */
     let incomparable = 0;
     const ask = async ({ peerUrls }: ClusterMember) => {
-      const answer = await sumOf(peerUrls, { ...own, index, revision }).catch(async (error) => {
+      const response = await sumOf(peerUrls, { ...own, index, revision }).catch(async (error) => {
         if ((await this.#options.responds?.(peerUrls)) === false) incomparable++;
         throw error;
       });
-      if (answer.compactRevision === compactRevision) return answer;
-      if (answer.compactRevision > compactRevision) incomparable++;
-      throw new Error(`it is compacted at revision ${answer.compactRevision}, and this member at ${compactRevision}`);
+      if (response.compactRevision === compactRevision) return response;
+      if (response.compactRevision > compactRevision) incomparable++;
+      throw new Error(`it is compacted at revision ${response.compactRevision}, and this member at ${compactRevision}`);
     };
     const compared = await this.#gather({ own: Promise.resolve({ ...own, hashRevision: revision }), ask });
     if (compared.differingIds.length > 0 || compared.errors.length > incomparable) return undefined;
@@ -132,7 +132,7 @@ export class Comparison {
     let isUnsteady = false;
     const look = async () => {
       const { revision = store.revision } = options;
-      // For the revision of a compaction, members that ran it would answer with the hash from before it.
+      // For the revision of a compaction, members that ran it would respond with the hash from before it.
       const asked = revision === store.revision && revision === store.compactRevision ? 0 : revision;
       const { finished = -1 } = readCompactMarks(store.backend);
       const own = store.hashKv(asked);
@@ -172,23 +172,23 @@ export class Comparison {
     ): Promise<MemberHash> => {
       const again = (error: unknown) =>
         retries > 0 ? pause(clock, retryMs).then(() => ask(peer, retries - 1)) : Promise.reject(error);
-      const answer = await hashOf(peer.peerUrls, asked, options.timeoutMs).catch((error) => ({ error }));
-      if ('error' in answer) return again(answer.error);
+      const response = await hashOf(peer.peerUrls, asked, options.timeoutMs).catch((error) => ({ error }));
+      if ('error' in response) return again(response.error);
       const { compactRevision, hashRevision } = await own;
       if (options.isLeader) {
         await this.#member.linearizableBarrier();
-        const isAhead = answer.revision > store.revision || answer.compactRevision > store.compactRevision;
-        if (isAhead) return { ...answer, hash: -1 };
+        const isAhead = response.revision > store.revision || response.compactRevision > store.compactRevision;
+        if (isAhead) return { ...response, hash: -1 };
       }
-      if (answer.compactRevision !== compactRevision) {
-        const text = `it is compacted at revision ${answer.compactRevision}, and this member at ${compactRevision}`;
-        if (answer.compactRevision < compactRevision) return again(new Error(text));
+      if (response.compactRevision !== compactRevision) {
+        const text = `it is compacted at revision ${response.compactRevision}, and this member at ${compactRevision}`;
+        if (response.compactRevision < compactRevision) return again(new Error(text));
         throw new Error(text);
       }
-      if (asked === 0 && answer.revision !== hashRevision) {
-        throw new Error(`it is at revision ${answer.revision}, and this member at ${hashRevision}`);
+      if (asked === 0 && response.revision !== hashRevision) {
+        throw new Error(`it is at revision ${response.revision}, and this member at ${hashRevision}`);
       }
-      return answer;
+      return response;
     };
     // A frozen member would take as long to fail as a large database takes to hash.
     const askIfAwake = async (peer: ClusterMember): Promise<MemberHash> => {
@@ -221,10 +221,10 @@ export class Comparison {
           );
           return { hash: digest ?? (await own).hash };
         }
-        const answer = await ask(peer);
-        if (answer.hash === (await own).hash || !(await keys.hasFoundEtcd())) return answer;
+        const response = await ask(peer);
+        if (response.hash === (await own).hash || !(await keys.hasFoundEtcd())) return response;
         // Only the same kind of number can show that it forms a majority with etcd.
-        return { ...answer, hash: (await digestOf(peer, 0).catch(() => undefined)) ?? answer.hash };
+        return { ...response, hash: (await digestOf(peer, 0).catch(() => undefined)) ?? response.hash };
       },
     };
   }
@@ -234,17 +234,17 @@ export class Comparison {
     const { backend } = state.store;
     const { provenance } = agreement;
     const members = state.membership.list();
-    // A member that is not in its own list awaits this only after the others have answered.
+    // A member that is not in its own list awaits this only after the others have responded.
     own.catch(() => {});
     const voterIds = state.membership.voters().map(({ id }) => id);
-    const answers: Opinion[] = [];
+    const responses: Opinion[] = [];
     const errors: string[] = [];
-    const opinionsSoFar = async () => [{ ...provenance, memberId, hash: (await own).hash }, ...answers];
+    const opinionsSoFar = async () => [{ ...provenance, memberId, hash: (await own).hash }, ...responses];
     const enough = Promise.withResolvers<void>();
     const asking = members.map(async (peer) => {
       if (peer.id !== memberId) {
         await ask(peer).then(
-          (answer) => answers.push({ ...answer, memberId: peer.id }),
+          (response) => responses.push({ ...response, memberId: peer.id }),
           (error) => errors.push(`${hexId(peer.id)}: ${error instanceof Error ? error.message : error}`),
         );
       }

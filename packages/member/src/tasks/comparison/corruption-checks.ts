@@ -28,7 +28,7 @@ const confirmAttemptsMax = 3;
 const sumMsMax = 2_000;
 const startHashBytesPerMs = 500_000;
 
-/** Pauses in milliseconds: before each attempt to finish the initial check, and between looks at the alarm. */
+/** Pauses in milliseconds: before each attempt to finish the initial check, and between polls of the alarm. */
 const initialPauseMs = 5_000;
 const alarmPauseMs = 2_000;
 
@@ -151,7 +151,8 @@ export class CorruptionChecks {
   start(): void {
     const { ranges, states, periodicMs, compactionMs, repairsDivergence, includesEtcd } = this.#options;
     if (ranges) this.#compareRanges(ranges);
-    if (states) this.#compareStates(new StateComparison(this.#member, states));
+    const stateComparison = states && new StateComparison(this.#member, states);
+    if (stateComparison) this.#repeat(this.#staggered(stateRoundMs), () => stateComparison.round());
     if (this.#isInitialCheckOpen) this.#finishInitialCheck();
     if (periodicMs !== undefined) this.#comparePeriodically(periodicMs);
     if (compactionMs !== undefined) this.#compareCompactionsAsLeader(compactionMs);
@@ -185,10 +186,6 @@ export class CorruptionChecks {
       if (check.backend !== this.#member.state.store.backend) check = create();
       return check.round();
     });
-  }
-
-  #compareStates(comparison: StateComparison): void {
-    this.#repeat(this.#staggered(stateRoundMs), () => comparison.round());
   }
 
   /** A difference raises the alarm: if the member exited instead, it would serve the same data after each restart. */

@@ -6,7 +6,7 @@ import type { Compared } from './comparison.ts';
 
 export type Range = Pick<RevisionRange, 'from' | 'to'>;
 
-/** Ranges for one member. A compaction can remove the difference from one, but each is hashed again in every round. */
+/** Most ranges kept for one member. A compaction may erase the difference from one, but each costs a hash a round. */
 const rangesMax = 4;
 
 /** The ranges in which a member differs, and for each whether a majority has said who is right. */

@@ -145,7 +145,7 @@ export class RangeCheck {
     }
     agreement.revision = this.#agreed.upTo;
     await this.#disputes.record(wanted, range, compared);
-    // If nobody has answered, as while a compaction is being applied, the range is asked for again.
+    // If nobody has responded, as while a compaction is being applied, the range is asked for again.
     return comparedIds.length > 1 ? range.to : range.from;
   }
 }

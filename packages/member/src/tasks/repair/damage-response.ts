@@ -110,7 +110,7 @@ export class DamageResponse {
     const voters = booted.state.membership.voters();
     const others = voters.filter(({ id }) => id !== booted.log.memberId);
     if (others.length === voters.length || others.length < 2) return false;
-    // The voters take turns by the clock, with a gap after each, so that two of them do not end at the same moment.
+    // The voters take turns by the clock, with a gap after each, so that two of them do not end at the same time.
     const turn = Math.floor(clock.wallMs() / (electionMs / 2)) % (2 * voters.length);
     const rank = others.filter(({ id }) => id < booted.log.memberId).length;
     return turn !== 2 * rank || countConnected(others) <= voters.length / 2;
@@ -125,8 +125,8 @@ export class DamageResponse {
     const trusted = others.filter(({ id }) => trustedIds?.includes(id));
     // The trusted members may all have been replaced since, with their own data.
     const peers = trusted.length > 0 ? trusted : others;
-    const place = { indexMin: snapshots.snapshotIndex, voters: membership.voters().length };
+    const wanted = { indexMin: snapshots.snapshotIndex, voters: membership.voters().length };
     const repair = this.#options.repair && { ...this.#options.repair, ignoresStoredUrls: this.#parts.isRedirected() };
-    await fetchDatabase(peers, { ...this.#options, ...booted, ...place, repair, signal: this.#stopped.signal });
+    await fetchDatabase(peers, { ...this.#options, ...booted, ...wanted, repair, signal: this.#stopped.signal });
   }
 }

@@ -1,7 +1,7 @@
 import { type Clock, type Disk, DiskError, Periodic } from '@quorate/ports';
 import type { DataLayout } from '../../boot/data-layout.ts';
 
-/** Time between two looks, in milliseconds. */
+/** Time between two polls, in milliseconds. */
 const periodMs = 2_000;
 
 /**
@@ -11,13 +11,13 @@ const periodMs = 2_000;
 export function dataFilesWatch(clock: Clock, disk: Disk, layout: DataLayout, onMissing: (error: Error) => void) {
   const advice = 'put it back, or start the member again empty after `quoratectl member replace`';
   const periodic = new Periodic(clock);
-  const look = async () => {
+  const poll = async () => {
     const path = await missingPath(disk, layout);
     if (path === undefined || periodic.isStopped) return;
     periodic.stop();
     onMissing(new Error(`${path} was deleted or moved while the member was running; ${advice}`));
   };
-  return { start: () => periodic.every(periodMs, look), stop: () => periodic.stop() };
+  return { start: () => periodic.every(periodMs, poll), stop: () => periodic.stop() };
 }
 
 async function missingPath(disk: Disk, { walDirectory, databasePath }: DataLayout): Promise<string | undefined> {

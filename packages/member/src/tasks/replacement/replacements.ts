@@ -145,7 +145,7 @@ export class Replacements {
     if (isCorrupt(0n) || membership.list().some(({ id }) => id !== lost.id && isCorrupt(id))) {
       throw new MemberError('unhealthy', { detail: 'the alarm CORRUPT is raised' });
     }
-    // Without it all voters would agree, and their keys would pass for right.
+    // If the other two of three share a mistake, removing this one would make them unanimous, and so pass for right.
     if (mayBeRight && !isCorrupt(lost.id)) {
       const detail = `${labelOf(lost)} had other keys, and no quorum says who is right: find that out before you use "member remove"`;
       throw new MemberError('unhealthy', { detail });
