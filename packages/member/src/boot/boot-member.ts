@@ -120,6 +120,8 @@ class Boot {
     },
     replace: async (found) => (await this.#others()).replace(found),
     'set-aside': async (found, reason) => {
+      const newId = (this.#successor ?? this.#rejoin?.identity)?.memberId;
+      assert(!!newId && newId !== this.#files?.log.memberId, 'one log per id: a log is given up only with its id');
       await this.close();
       const paths = await setAside(this.#options.disk, this.#directory.layout);
       if (this.#successor) this.#joiner.logger.warn('set the files of the replaced member aside', { paths });
@@ -195,8 +197,13 @@ class Boot {
   }
 
   async #install(): Promise<Outcome> {
+    const before = this.#open.log.hardState;
     const isInstalled = await installDatabase(this.#open, !this.#hasFetched);
-    return { ...(isInstalled && (await this.#lookAgain())), past: this.#hasFetched ? 'fetch-tried' : 'none' };
+    const found = isInstalled && (await this.#lookAgain());
+    const { term, vote, commit } = this.#files?.log.hardState ?? before;
+    assert(term > before.term || (term === before.term && vote === before.vote), 'repair keeps promises: the vote');
+    assert(commit >= before.commit, 'repair keeps promises: the committed entries');
+    return { ...found, past: this.#hasFetched ? 'fetch-tried' : 'none' };
   }
 
   /** The log and the database have changed on disk. */

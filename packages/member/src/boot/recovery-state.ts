@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { makeDurableDirectory, Periodic, parentOf } from '@quorate/ports';
+import { assert, makeDurableDirectory, Periodic, parentOf } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot';
 import { readFile, writeDurably } from '@quorate/snapshot/internal';
@@ -231,6 +231,7 @@ export class RecoveryState {
     const { revision } = state.store;
     if (copy && copy.revision === undefined) await this.changeDatabase({ kind: 'copied', copy: { ...copy, revision } });
     if (this.#notes.replacing) await this.noteReplacing(undefined);
+    assert(!this.#notes.wrong || !!state.damage.found, 'damage does not spread: a noted verdict is in force');
     state.damage.onChange(() => {
       const { found, isOutvoted } = state.damage;
       const wrong = found?.kind === 'content' && {

@@ -1,3 +1,5 @@
+import { assert } from '@quorate/ports';
+
 /** Whether a member's hash is an opinion of its own. etcd says nothing about that. */
 export interface Provenance {
   /** Its database came from another member, and no independent member has confirmed it since. */
@@ -53,6 +55,9 @@ export function judge(opinions: readonly Opinion[], voterIds: readonly bigint[])
   const comparedIds = idsOf(opinions);
   const outvotedIds = comparedIds.filter((id) => !majorityIds.includes(id));
   const suspectIds = groups.length < 2 ? [] : majorityIds.length > 0 ? outvotedIds : [0n];
+  const originals = opinions.filter((one) => isOriginal(one) && majorityIds.includes(one.memberId)).length;
+  const outvotesVoter = majorityIds.length > 0 && outvotedIds.some((id) => voterIds.includes(id));
+  assert(!outvotesVoter || originals > 1, 'a copy is no second opinion: it takes two originals to outvote a voter');
   return { comparedIds, majorityIds, suspectIds, independentIds };
 }
 

@@ -66,6 +66,7 @@ export class Rejoin {
   /** What the new log is created with. */
   get identity(): MemberBootstrap {
     const [{ founding }, { view, self }] = [this.#initial, this.#report];
+    assert(!self || !hasRun(self), 'one log per id: a new log gets an id that has never run');
     if (this.#bootstrapped) return this.#bootstrapped;
     if (founding && (!self || self.id === founding.memberId)) return founding;
     assert(view !== undefined, 'a member joins only a cluster that it has seen');

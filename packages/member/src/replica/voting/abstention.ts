@@ -1,4 +1,4 @@
-import { mark } from '@quorate/ports';
+import { assert, mark } from '@quorate/ports';
 import { foundingTerm, MessageType, RaftMessage } from '@quorate/protocol';
 import { announcedLogEnd, type LogEnd, logEndAnnouncement } from '@quorate/protocol/internal';
 import type { RawNode } from '@quorate/raft';
@@ -10,7 +10,7 @@ import type { PeerTransport } from '../peers/peer-transport.ts';
 import type { AwaitedVoters } from './awaited-voters.ts';
 import type { LogGuard } from './log-guard.ts';
 import { PeerViews } from './peer-views.ts';
-import { endOf, overrulingTerms, type Verdict, verdictOn } from './voting-rule.ts';
+import { endOf, isBehind, overrulingTerms, type Verdict, verdictOn } from './voting-rule.ts';
 
 /** A disk that was rolled back looks like a restart. So any member waits this many timeouts for reachable voters. */
 const patienceElections = 3;
@@ -170,7 +170,10 @@ export class Abstention {
         return { id, end, isReachable: this.#isReachable(id), hasRun: mayHaveRun, isGivenUp };
       });
     const log = { isInDoubt: doubt !== undefined, isOutdated: name === 'outdated', knowsVoters: ids.size > 0 };
-    return verdictOn({ candidate, voters, ...log, isPatient: nowMs < this.#untilMs });
+    const verdict = verdictOn({ candidate, voters, ...log, isPatient: nowMs < this.#untilMs });
+    const isBest = voters.every(({ end, hasRun }) => (end ? !isBehind(candidate, end) : !hasRun));
+    assert(!doubt || verdict.kind !== 'vote' || isBest, 'no blind vote: no voter may be ahead of the candidate');
+    return verdict;
   }
 
   #isReachable(id: bigint): boolean {

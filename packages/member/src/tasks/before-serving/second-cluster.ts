@@ -1,5 +1,5 @@
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
-import { pause } from '@quorate/ports';
+import { assert, pause } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import type { ClusterView, JoinPeers } from '../../boot/join/joiner.ts';
 import type { MemberOptions } from '../../replica/member-options.ts';
@@ -85,6 +85,11 @@ export class SecondCluster {
       isDue = !(await this.#examination) && this.#isUnanswered && this.#files === 'copied';
     }
     this.#isServing = !(await this.#examination);
+    const { databaseNotes, hasFailed } = this.#options.member;
+    assert(
+      !this.#isServing || hasFailed || !databaseNotes.notes.firstCluster,
+      'one cluster per id: a second one stops',
+    );
     return this.#isServing;
   }
 

@@ -1,3 +1,4 @@
+import { assert } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import type { ClusterMember } from '@quorate/snapshot';
 import type { ReplacementRefusal } from '../../boot/join/joiner.ts';
@@ -89,6 +90,7 @@ export class Replacements {
     if (membership.get(lost.id)) {
       this.#requireLost(lost);
       this.#requireIntact(lost, mayBeRight);
+      assert(!mayBeRight || this.#options.isCorrupt(lost.id), 'disputed data is kept: its member is not removed');
       logger.warn('replacing a lost member', { 'member-id': hexId(lost.id), 'new-member-id': hexId(successor.id) });
       await propose(removalOf(lost.id)).catch(unless('member-not-found'));
     }
