@@ -13,8 +13,10 @@ export function checkNoFalseAlarm({ members, violations, hasDecoy, idsBeforeDeco
     const found = machine.member?.state.damage.found;
     machine.wasWrong ||=
       hasDecoy && found?.kind === 'content' && (hasWrongRecord(machine) !== false || isLoneNewcomer(machine));
-    // Damaged notes say the worst.
+    // A member that cannot read its notes assumes that its keys are wrong.
     const isTrue = found?.kind === 'content' ? machine.wasWrong || machine.isDamaged : machine.mayNeedRepair;
+    if (found?.trustedIds && !isTrue && hasDecoy)
+      violations.add('a copy is no second opinion', `${machine.name} has the right record, but ${found.problem}`);
     if (found && !isTrue) violations.add('good data raises no alarm', `${machine.name}: ${found.problem}`);
     for (const [part, ids] of Object.entries(machine.member?.agreement.differingIn ?? {})) {
       if (ids.size > 0) violations.add('good data raises no alarm', `${machine.name}: others have other ${part}`);

@@ -117,7 +117,7 @@ export class DiskCheck {
     this.#cluster.violations.checkLater(async () => {
       this.#cluster.acting = undefined;
       const recovered = await recoverDisk(copy, { ...options, random }).catch(() => undefined);
-      if (recovered?.hasDoubt === false) throw new Violation('a copied log is doubted', `${name} trusts it`);
+      if (recovered?.hasDoubt === false) throw new Violation('no blind vote', `${name} trusts it`);
     });
   }
 
@@ -125,7 +125,7 @@ export class DiskCheck {
   #checkRemoval({ name, disk, life }: SimulatedMember, path: string): void {
     if (!path.includes('/db.damaged') || life?.endpoint) return;
     if (!Buffer.from(contentsOf(disk, '/data/member/recovery')).includes('"copy"')) return;
-    this.#cluster.violations.add('what was set aside stays until the copy is confirmed', `${name} deletes ${path}`);
+    this.#cluster.violations.add('disputed data is kept', `${name} deletes ${path}`);
   }
 
   #isDrawn(situation: string, odds: number): boolean {

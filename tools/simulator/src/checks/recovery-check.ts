@@ -69,7 +69,7 @@ async function checkSecondCluster({ id, url, name, member }: SimulatedMember, us
   const running = await outcome(opening, clock);
   await clock.advance(5 * settings.electionMs);
   await outcome(running.stop(), clock);
-  if (!result.includes('has founded a second cluster')) throw new Violation('a second cluster stops', result);
+  if (!result.includes('has founded a second cluster')) throw new Violation('one cluster per id', result);
 }
 
 /** A member was restored alone, and others were added after its directory had been copied. */
@@ -93,7 +93,7 @@ async function checkOldCopyStops({ settings: usual, disk, clock }: Copy): Promis
   const running = await outcome(opening, clock);
   await clock.advance(5 * settings.electionMs);
   await outcome(running.stop(), clock);
-  if (!result.includes('has founded a second cluster')) throw new Violation('an old copy does not serve alone', result);
+  if (!result.includes('has founded a second cluster')) throw new Violation('one cluster per id', result);
 }
 
 async function checkForced({ name, isGone }: SimulatedMember, { settings, disk, clock }: Copy): Promise<void> {

@@ -19,7 +19,7 @@ export class ReplacementCheck {
 
   starts({ name }: SimulatedMember, id: bigint): void {
     if (!this.lostIds.has(id)) return;
-    this.#cluster.violations.add('a member that lost its log gets a new id', `${name} starts as ${id} again`);
+    this.#cluster.violations.add('one log per id', `${name} starts as ${id} again`);
   }
 
   logged({ name }: SimulatedMember, life: Life, message: string, fields: LogFields): void {

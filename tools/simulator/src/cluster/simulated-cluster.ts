@@ -25,6 +25,7 @@ import { LeaseTimes } from '../checks/lease-times.ts';
 import { OnceCheck } from '../checks/once-check.ts';
 import { RaftRules } from '../checks/raft-rules.ts';
 import type { RaftSafety } from '../checks/raft-safety.ts';
+import { checkLogged, checkRepairedMember } from '../checks/recovery-invariants.ts';
 import { checkRetention, noteNewLeader } from '../checks/retention-check.ts';
 import { SnapshotCheck } from '../checks/snapshot-check.ts';
 import { TokenTimes } from '../checks/token-times.ts';
@@ -231,6 +232,7 @@ export class SimulatedCluster implements MachineHost {
     const { store, consistentIndex, watchHub } = member.state;
     const { name } = machine;
     this.autoReplace?.check.starts(machine, member.id);
+    checkRepairedMember(this.violations, this.promises, machine, member);
     let next = store.revision + 1;
     store.onRestore(() => {
       next = store.revision + 1;
@@ -288,6 +290,7 @@ export class SimulatedCluster implements MachineHost {
         this.violations.add('a flag that was left in place does nothing', `${machine.name} logs "${message}"`);
       }
       if (Array.isArray(fields['waits-for'])) life.waitsFor = fields['waits-for'].map((id) => BigInt(`0x${id}`));
+      checkLogged(this.violations, machine, message, fields);
       this.autoReplace?.logged(machine, life, message, fields);
     };
     return { debug() {}, info: say, warn: say, error: say };

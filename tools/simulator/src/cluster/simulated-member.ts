@@ -14,6 +14,7 @@ import {
   type Survival,
   type VirtualClock,
 } from '@quorate/simulated-ports';
+import { checkAssertions } from '../checks/recovery-invariants.ts';
 import type { Violations } from '../checks/violation.ts';
 import type { Trace } from '../trace/trace.ts';
 import { DiskTrouble } from './disk-trouble.ts';
@@ -280,6 +281,7 @@ export class SimulatedMember {
   #refused(life: Life, error: unknown): void {
     if (this.#life !== life) return;
     this.#cluster.trace.tell(this.name, () => `does not start: ${String(error)}`);
+    checkAssertions(this.#cluster.violations, this.name, String(error));
     this.#end(life);
     this.disk.kill();
     const isAdvised = advice.test(String(error));

@@ -2,6 +2,8 @@ import { type DatabaseRequest, type Member, MemberError, type RemoteMembers } fr
 import { type ClusterView, type Peers, refusalOf } from '@quorate/member/internal';
 import { pause } from '@quorate/ports';
 import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import { checkDonor } from '../checks/recovery-invariants.ts';
+import type { Violations } from '../checks/violation.ts';
 import type { Trace } from '../trace/trace.ts';
 import { arrivals } from './link-weather.ts';
 import type { Life } from './member-life.ts';
@@ -28,6 +30,7 @@ export interface PeerCluster {
   readonly network: SimulatedNetwork;
   readonly trace: Trace;
   readonly repairs: Repairs;
+  readonly violations: Violations;
   readonly rules: { asks(id: bigint): void };
   byUrls(urls: readonly string[]): SimulatedMember | undefined;
 }
@@ -94,10 +97,11 @@ export class SimulatedPeers implements Peers {
     );
 
   async *fetchDatabase(urls: readonly string[], request: DatabaseRequest, signal: AbortSignal) {
-    const { network, trace, repairs } = this.#cluster;
+    const { network, trace, repairs, violations } = this.#cluster;
     const { clock } = this.#life;
     const source = this.#cluster.byUrls(urls);
-    const chunks = await this.#ask(urls, databaseMsMax, (member) => chunksOf(member, request));
+    const give = (donor: Member) => checkDonor(violations, donor, () => chunksOf(donor, request));
+    const chunks = await this.#ask(urls, databaseMsMax, give);
     await pause(clock, this.#random.below(transferMsMax));
     trace.tell(this.#machine.name, () => `fetches the database of ${source?.name}`);
     repairs.mayCutPower(this.#machine);

@@ -88,6 +88,6 @@ export const durabilityMutants: readonly Mutant[] = [
         replace: 'false',
       },
     ],
-    scenario: { kinds: ['older-log'], settings: fewClients, promises: ['a copied log is doubted'] },
+    scenario: { kinds: ['older-log'], settings: fewClients, promises: ['no blind vote'] },
   },
 ];

@@ -28,7 +28,7 @@ export const repairMutants: readonly Mutant[] = [
       seed: 28,
       kinds,
       settings,
-      promises: ['a disk keeps what was acknowledged', 'a member goes on', 'live again'],
+      promises: ['repair keeps promises', 'a disk keeps what was acknowledged', 'a member goes on', 'live again'],
     },
   },
   {
@@ -193,7 +193,7 @@ export const repairMutants: readonly Mutant[] = [
         replace: 'true',
       },
     ],
-    scenario: recoveryDrill('copy of a wrong member', ['good data raises no alarm']),
+    scenario: recoveryDrill('copy of a wrong member', ['a copy is no second opinion']),
   },
   {
     name: 'copy-is-never-confirmed',
@@ -213,7 +213,7 @@ export const repairMutants: readonly Mutant[] = [
     bug: 'a second repair deletes the database that the first has set aside, which may be the last good copy',
     known: earlier,
     edits: [{ file: 'packages/member/src/boot/repair/fetch-database.ts', find: 'recovery.copy ? [] : ', replace: '' }],
-    scenario: { kinds, settings, promises: ['what was set aside stays until the copy is confirmed'] },
+    scenario: { kinds, settings, promises: ['disputed data is kept'] },
   },
   {
     name: 'etcd-member-goes-unnoticed',

@@ -20,7 +20,7 @@ export const replacementMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    scenario: { ...losses(['a member that lost its log gets a new id'], ['isolate']), seed: 2 },
+    scenario: { ...losses(['one log per id'], ['isolate']), seed: 2 },
   },
   {
     name: 'wiped-founder-votes',
@@ -40,7 +40,7 @@ export const replacementMutants: readonly Mutant[] = [
     bug: "kubeadm's first member founds a second cluster on an empty disk, and goes on when its former peers call",
     known: earlier,
     edits: [{ file: 'packages/member/src/assembly/start-member.ts', find: 'second.calledBy(id, urls)', replace: '{}' }],
-    scenario: { settings: { ...fewClients, faultsMs: 0 }, promises: ['a second cluster stops'] },
+    scenario: { settings: { ...fewClients, faultsMs: 0 }, promises: ['one cluster per id'] },
   },
   {
     name: 'old-copy-serves-alone',
@@ -53,7 +53,7 @@ export const replacementMutants: readonly Mutant[] = [
         replace: 'true',
       },
     ],
-    scenario: { settings: { ...fewClients, faultsMs: 0 }, promises: ['an old copy does not serve alone'] },
+    scenario: { settings: { ...fewClients, faultsMs: 0 }, promises: ['one cluster per id'] },
   },
   {
     name: 'older-directory-stops',
