@@ -96,10 +96,6 @@ export class Rejoin {
     this.#marker = (await Promise.all(layout.roots.map((root) => joiner.mounts.findWitness(root)))).find(Boolean);
   }
 
-  wait(found: Found, reason: string): Promise<Partial<Found>> {
-    return this.#pause(found, this.explain(found, reason));
-  }
-
   async replace(found: Found): Promise<Partial<Found>> {
     const { view, self = this.#options.recovery.replacing } = this.#report;
     assert(view !== undefined && self !== undefined, 'a quorum has said which member this is');
@@ -111,7 +107,7 @@ export class Rejoin {
     // After a request that may have had an effect, the next round shows what has become of it.
     const nowMs = this.#options.clock.monotonicMs();
     this.#deferredMs = isFinal === false && found.peers === 'used' ? (this.#deferredMs ?? nowMs) : undefined;
-    return nowMs - (this.#deferredMs ?? nowMs) >= patienceMs ? { peers: 'deferred' } : this.#pause(found, reason);
+    return nowMs - (this.#deferredMs ?? nowMs) >= patienceMs ? { peers: 'deferred' } : this.wait(found, '');
   }
 
   /** Why the member stops; undefined if that has nothing to do with the other members. */
@@ -135,12 +131,12 @@ export class Rejoin {
     return [reason, detail, noMount, wouldFound && this.#hint, mayJoin].filter(Boolean).join('; ');
   }
 
-  async #pause({ problem }: Found, reason: string): Promise<Partial<Found>> {
-    const { clock, joiner } = this.#options;
+  async wait(found: Found, why: string): Promise<Partial<Found>> {
+    const [{ clock, joiner }, reason] = [this.#options, this.explain(found, why)];
     if (reason !== this.#told.reason || clock.monotonicMs() - this.#told.atMs >= reminderMs) {
       this.#told = { reason, atMs: clock.monotonicMs() };
       const advice = this.#report.view && this.#report.peers !== 'added' ? {} : { 'what-to-do': noQuorumAdvice };
-      joiner.logger.warn('this member has no usable data, and waits', { reason, error: problem, ...advice });
+      joiner.logger.warn('this member has no usable data, and waits', { reason, error: found.problem, ...advice });
     }
     await this.rest();
     return { peers: 'unasked' };
