@@ -1,10 +1,5 @@
-import { mkdtempSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { buildGoProgram } from '../load/go-program.ts';
-import { LoadError } from '../load/load-result.ts';
+import { runGoProgram } from '../load/go-program.ts';
 import type { BenchOptions } from '../options/bench-options.ts';
-import { removeAtEnd } from '../process/clean-up.ts';
-import { runProcess } from '../process/run-process.ts';
 
 /** The mean of the random part of a link's delay, as a share of the fixed part. */
 const jitterShare = 0.6;
@@ -28,28 +23,12 @@ export function measureKubernetes(
 }
 
 /** Runs the generator in `kubernetes/`, which starts its own members. Throws if their data differs. */
-export async function runKubernetesLoad<Result>(
+export function runKubernetesLoad<Result>(
   server: string,
   options: BenchOptions,
   flags: readonly string[],
 ): Promise<Result> {
-  const directory = mkdtempSync(join(options.directory, 'quorate-bench-kubernetes-'));
-  const remove = removeAtEnd(directory);
-  try {
-    const program = await buildGoProgram('kubernetes', directory);
-    const json = join(directory, 'figures.json');
-    const { status, stdout, stderr } = await runProcess(program, [
-      `-bin=${server}`,
-      `-dir=${directory}`,
-      `-json=${json}`,
-      `-pod-bytes=${options.podBytes}`,
-      ...flags,
-    ]);
-    if (status !== 0) throw new LoadError(`the load "kubernetes" failed on ${server}:\n${stdout}${stderr}`);
-    return JSON.parse(readFileSync(json, 'utf8')) as Result;
-  } finally {
-    remove();
-  }
+  return runGoProgram('kubernetes', server, options.directory, [`-pod-bytes=${options.podBytes}`, ...flags]);
 }
 
 function loadFlags({ gigabytes, isAlone, phases = '' }: BenchOptions): string[] {
