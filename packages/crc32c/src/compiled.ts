@@ -156,7 +156,7 @@ export function compileCrc(polynomial: Polynomial, table: Int32Array = makeTable
     for (let from = start; from < stridesEnd; from += dataBytesMax) {
       const length = Math.min(stridesEnd - from, dataBytesMax);
       data.set(
-        from === 0 && bytes.length < length + stride && length < dataBytesMax
+        from === 0 && bytes.length <= length + stride && length < dataBytesMax
           ? bytes
           : bytes.subarray(from, from + length),
       );

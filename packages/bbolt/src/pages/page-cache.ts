@@ -1,7 +1,7 @@
 import { assert, type DiskFile } from '@quorate/ports';
 import { DatabaseError, damagedFile } from '../database-error.ts';
 import { endsWithin, Page, pageLength } from './page.ts';
-import { PageAllocator, SpareMemory } from './page-memory.ts';
+import { memoryOf, PageAllocator, SpareMemory } from './page-memory.ts';
 import { SpanGuess } from './span-guess.ts';
 
 /** Memory overhead per page in bytes, for the objects around its content. */
@@ -34,6 +34,13 @@ const evictableShareMin = 1 / 4;
 
 function isLargeLeaf({ isLeaf, count }: Page): boolean {
   return isLeaf && count <= transientRecordsMax;
+}
+
+/** The buffer that pages are read into. Most are one page long, and making their views costs as much as checking them. */
+function scratchOf(pageSize: number) {
+  const buffer = new ArrayBuffer(Math.max(scratchBytes, pageSize));
+  const onePage = new Uint8Array(buffer, 0, pageSize);
+  return { memory: memoryOf(buffer), onePage, words: new Uint32Array(buffer, 0, pageSize / 4) };
 }
 
 /** Provides a tree with its pages. */
@@ -78,7 +85,7 @@ export class PageCache implements PageSource {
   #unread: (Page | undefined)[] = [];
   #oldestUnread = 0;
   #unreadBytes = 0;
-  #scratch: ArrayBuffer | undefined;
+  #scratch: ReturnType<typeof scratchOf> | undefined;
   /** The leaf in `#scratch`, if it was read last and is still current. */
   #transient: Page | undefined;
   /** The ids of leaves that were read but not cached, each at its remainder. */
@@ -245,7 +252,7 @@ export class PageCache implements PageSource {
   }
 
   #isInScratch(page: Page): boolean {
-    return page.memory.buffer === this.#scratch;
+    return page.memory === this.#scratch?.memory;
   }
 
   /** Reads a page from the file, into `#scratch` if it fits, and reports damage to `onDamage`. */
@@ -266,15 +273,20 @@ export class PageCache implements PageSource {
       throw new DatabaseError('corrupt', `page ${id} is referred to, but there are only pages 2 to ${highWater - 1}`);
     }
     this.#transient = undefined;
-    this.#scratch ??= new ArrayBuffer(Math.max(scratchBytes, pageSize));
-    const scratch = this.#scratch;
-    const first = new Uint8Array(scratch, 0, this.guess.span * pageSize);
+    this.#scratch ??= scratchOf(pageSize);
+    const { memory, onePage, words } = this.#scratch;
+    const { span } = this.guess;
+    const first = span === 1 ? onePage : new Uint8Array(memory.buffer, 0, span * pageSize);
     const readBytes = this.#readInto(first, id, 0, pageSize);
     const length = pageLength(first, id, pageSize, highWater);
-    const fits = length <= scratch.byteLength;
-    const bytes = fits ? new Uint8Array(scratch, 0, length) : new Uint8Array(length);
-    if (readBytes < length) this.#readInto(bytes, id, fits ? readBytes : 0, length);
-    const page = new Page(bytes, length / pageSize, 0);
+    let page: Page;
+    if (length === pageSize) page = new Page(onePage, 1, 0, memory, words);
+    else {
+      const fits = length <= memory.buffer.byteLength;
+      const bytes = fits ? new Uint8Array(memory.buffer, 0, length) : new Uint8Array(length);
+      if (readBytes < length) this.#readInto(bytes, id, fits ? readBytes : 0, length);
+      page = new Page(bytes, length / pageSize, 0, fits ? memory : undefined);
+    }
     page.validate(id, highWater, checksum);
     this.guess.note(page);
     return page;

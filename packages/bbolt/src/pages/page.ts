@@ -37,7 +37,8 @@ export interface PageReference {
 /** The length in bytes that the header at the start of `bytes` gives for a page. Throws DatabaseError `corrupt`. */
 export function pageLength(bytes: Uint8Array, id: number, pageSize: number, highWater: number): number {
   if (bytes.length < pageSize) throw endsWithin(id);
-  const overflow = word(new Uint32Array(bytes.buffer, bytes.byteOffset + 12, 1), 0);
+  let overflow = 0;
+  for (let at = pageHeaderBytes - 1; at >= pageHeaderBytes - 4; at--) overflow = overflow * 256 + (bytes[at] as number);
   if (id + overflow >= highWater) {
     throw new DatabaseError('corrupt', `page ${id} is damaged: ${overflow} overflow pages, of ${highWater} in all`);
   }
@@ -81,10 +82,16 @@ export class Page {
   /** Its index in the cache's list of evictable pages; -1 if it is not in the list. */
   evictionIndex = -1;
 
-  constructor(bytes: Uint8Array<ArrayBuffer>, span: number, writtenBy: number, memory?: PageMemory) {
+  constructor(
+    bytes: Uint8Array<ArrayBuffer>,
+    span: number,
+    writtenBy: number,
+    memory: PageMemory = memoryOf(bytes.buffer),
+    words: Uint32Array<ArrayBuffer> = new Uint32Array(memory.buffer, bytes.byteOffset, bytes.length >>> 2),
+  ) {
     this.bytes = bytes;
-    this.memory = memory ?? memoryOf(bytes.buffer);
-    this.words = new Uint32Array(bytes.buffer, bytes.byteOffset, bytes.length >>> 2);
+    this.memory = memory;
+    this.words = words;
     this.#id = word(this.words, 0) + word(this.words, 1) * 0x1_0000_0000;
     const flagsAndCount = word(this.words, 2);
     this.isLeaf = (flagsAndCount & 0xffff) === leafFlag;
@@ -247,7 +254,7 @@ export class Page {
   }
 
   #view(start: number, length: number): Uint8Array {
-    return new Uint8Array(this.bytes.buffer, this.bytes.byteOffset + start, length);
+    return new Uint8Array(this.memory.buffer, this.bytes.byteOffset + start, length);
   }
 
   /**

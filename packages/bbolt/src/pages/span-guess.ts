@@ -11,6 +11,8 @@ export class SpanGuess {
   readonly #spanMax: number;
   readonly #spans: number[] = [];
   #next = 0;
+  /** A number of pages that covers most leaves. Reading that much of each wastes at most half. */
+  span = 1;
 
   constructor(pageSize: number) {
     this.#spanMax = guessBytesMax / pageSize;
@@ -20,12 +22,14 @@ export class SpanGuess {
   note({ isLeaf, span }: Page): void {
     if (!isLeaf) return;
     // A longer one needs a second read anyway.
-    this.#spans[this.#next] = span <= this.#spanMax ? span : 1;
+    const noted = span <= this.#spanMax ? span : 1;
+    const isSame = this.#spans[this.#next] === noted;
+    this.#spans[this.#next] = noted;
     this.#next = (this.#next + 1) % samples;
+    if (!isSame) this.span = this.#guess();
   }
 
-  /** A number of pages that covers most leaves. Reading that much of each wastes at most half. */
-  get span(): number {
+  #guess(): number {
     let sum = 0;
     let longest = 1;
     for (const span of this.#spans) {
