@@ -20,8 +20,11 @@ interface Context {
 
 /** Reads the chunks of one response. */
 export interface ChunkReader {
-  /** Runs `chunk` when there is memory and time for it. Call it when the client has taken the previous chunk. */
-  read<Chunk>(chunk: Slices<Chunk>): Promise<Chunk>;
+  /**
+   * Runs `chunk` when there is memory and time for it. Call it when the client has taken the previous chunk. Give
+   * `bytes` if this chunk takes less than the most.
+   */
+  read<Chunk>(chunk: Slices<Chunk>, bytes?: number): Promise<Chunk>;
   close(): void;
 }
 
@@ -49,11 +52,11 @@ export class StreamedReads {
       permit = undefined;
     };
     return {
-      read: async (chunk) => {
+      read: async (chunk, bytes = chunkBytes) => {
         release();
-        permit = await this.#gate.enter(account, chunkBytes);
+        permit = await this.#gate.enter(account, bytes);
         try {
-          this.#count(chunkBytes);
+          this.#count(bytes);
           return await this.#context.turns.run(account, chunk);
         } finally {
           if (isClosed) release();

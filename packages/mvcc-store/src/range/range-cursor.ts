@@ -6,18 +6,9 @@ import { delimitedSize } from '../result/delimited.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 import { requireSendable } from './answer-size.ts';
+import { isSliceFull, type RangeChunk, type SliceUse } from './range-chunk.ts';
 import { hasFilters, passes } from './range-order.ts';
 import { looksPerRead, rangeSliceBytes, rangeSliceKeys, readVersion } from './range-scan.ts';
-
-/** The work done in one slice. */
-export interface SliceUse {
-  keys: number;
-  bytes: number;
-}
-
-export function isSliceFull({ keys, bytes }: SliceUse): boolean {
-  return keys >= rangeSliceKeys.max || bytes >= rangeSliceBytes.max;
-}
 
 /**
  * Goes through a range in key order twice: first to measure the response, then to read it. Between two slices it
@@ -52,11 +43,12 @@ export class RangeCursor {
    */
   *measure(state: StoreState, account: Account, use: SliceUse): Slices<void> {
     const { backend, index } = state;
-    const { key, countOnly } = this.#request;
+    const { key, countOnly, limit } = this.#request;
     for (let next = countOnly ? undefined : key; next !== undefined; ) {
-      const fetched = backend.isSlow ? this.#fetch(state, next, account, true) : undefined;
+      const left = limit > 0 ? limit + 1 - this.versions : Number.POSITIVE_INFINITY;
+      const fetched = backend.isSlow ? this.#fetch(state, next, account, left) : undefined;
       if (fetched) yield fetched;
-      next = this.#walk(state, next, use, (entry) => this.#measureOne(state, entry, use));
+      next = this.#walk(state, next, use, undefined, (entry) => this.#measureOne(state, entry, use));
       requireSendable(this.bytes);
       if (next !== undefined) yield* pause(use);
     }
@@ -81,31 +73,35 @@ export class RangeCursor {
 
   /** If the disk is slow, brings what `read` needs next into memory. Returns undefined if `read` may follow. */
   fetch(state: StoreState, account: Account): Promise<void> | undefined {
-    return state.backend.isSlow && !this.isRead ? this.#fetch(state, this.#next, account, false) : undefined;
+    const left = this.versions - this.#versionsRead;
+    return state.backend.isSlow && left > 0 ? this.#fetch(state, this.#next, account, left) : undefined;
   }
 
-  /** Passes on the next versions, until the slice is full. Each is valid only until `copy` returns. */
-  read(state: StoreState, use: SliceUse, copy: (kv: Uint8Array) => void): void {
+  /** Adds the next versions to the chunk, until that or the slice is full. */
+  read(state: StoreState, use: SliceUse, chunk: RangeChunk): void {
     if (this.isRead) return;
-    const next = this.#walk(state, this.#next, use, (entry) => {
-      const kv = this.#read(state, entry, use);
-      if (kv === undefined) return true;
-      copy(kv);
-      return ++this.#versionsRead < this.versions;
+    const next = this.#walk(state, this.#next, use, chunk, (entry) => {
+      return !this.#add(state, entry, use, chunk) || ++this.#versionsRead < this.versions;
     });
     if (next === undefined) assert(this.isRead, 'a range has as many keys as were measured at its revision');
     else this.#next = next;
   }
 
   /** Visits entries until the slice is full or the disk turns out to be slow. Returns where to continue. */
-  #walk(state: StoreState, start: Uint8Array, use: SliceUse, visit: (entry: number) => boolean) {
+  #walk(
+    state: StoreState,
+    start: Uint8Array,
+    use: SliceUse,
+    chunk: RangeChunk | undefined,
+    visit: (entry: number) => boolean,
+  ) {
     const { backend, index } = state;
     const hasReadEnough = backend.beginSlice();
     let next: Uint8Array | undefined;
     index.visit(start, this.#end, (entry) => {
       use.keys += 1 / looksPerRead;
       if (!visit(entry)) return false;
-      if (isSliceFull(use) || hasReadEnough()) next = keyAfter(index.entries.key(entry));
+      if (isSliceFull(use) || hasReadEnough() || chunk?.isFull) next = keyAfter(index.entries.key(entry));
       return next === undefined;
     });
     return next;
@@ -126,6 +122,25 @@ export class RangeCursor {
     return true;
   }
 
+  /** Returns false if the key does not belong in the response. */
+  #add(state: StoreState, entry: number, use: SliceUse, chunk: RangeChunk): boolean {
+    const { entries } = state.index;
+    if (this.#request.keysOnly || entries.main(entry) > this.revision) {
+      const kv = this.#read(state, entry, use);
+      if (kv !== undefined) chunk.add(kv);
+      return kv !== undefined;
+    }
+    if (!this.#isLatestShown(state, entry)) return false;
+    const cached = state.cachedLatest(entry);
+    if (cached === undefined) chunk.addStored(entries.main(entry), entries.sub(entry), entries.valueBytes(entry));
+    else {
+      chunk.add(cached);
+      use.keys++;
+      use.bytes += cached.length;
+    }
+    return true;
+  }
+
   /** The version of a key that belongs in the response, if there is one. It is valid until the next read. */
   #read(state: StoreState, entry: number, use: SliceUse): Uint8Array | undefined {
     const isLatest = state.index.entries.main(entry) <= this.revision;
@@ -143,22 +158,19 @@ export class RangeCursor {
     return passes({ modRevision: entries.main(entry), createRevision: entries.created(entry) }, this.#request);
   }
 
-  #fetch(state: StoreState, start: Uint8Array, account: Account, isMeasuring: boolean): Promise<void> | undefined {
-    const { limit, keysOnly } = this.#request;
-    const left = isMeasuring ? (limit > 0 ? limit + 1 - this.versions : Infinity) : this.versions - this.#versionsRead;
-    const keysMax = Math.min(left, isMeasuring ? looksPerRead * rangeSliceKeys.max : rangeSliceKeys.max);
-    const withLatest = !isMeasuring && !keysOnly;
+  /** Fetches only versions that have been replaced since the revision. */
+  #fetch(state: StoreState, start: Uint8Array, account: Account, left: number): Promise<void> | undefined {
     return state.fetchVersions(start, this.#end, this.revision, {
-      keysMax,
+      keysMax: Math.min(left, looksPerRead * rangeSliceKeys.max),
       bytesMax: rangeSliceBytes.max,
-      withLatest,
+      withLatest: false,
       account,
       isTransient: true,
     });
   }
 }
 
-function* pause(use: SliceUse): Slices<void> {
+export function* pause(use: SliceUse): Slices<void> {
   yield;
   use.keys = 0;
   use.bytes = 0;

@@ -1,11 +1,11 @@
-import { mainOf, type RangeRequest, revisionKey, subOf } from '@quorate/protocol';
-import type { Account, HeldBytes, Slices } from '@quorate/sharing';
+import type { RangeRequest } from '@quorate/protocol';
+import type { HeldBytes, Slices } from '@quorate/sharing';
 import { keyOf } from '../history/record-reader.ts';
 import { delimitedSize } from '../result/delimited.ts';
 import type { RangeResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
-import { isSliceFull, type SliceUse } from './range-cursor.ts';
-import { RangeScan, rangeSliceBytes, rangeSliceKeys } from './range-scan.ts';
+import { isSliceFull, type RangeChunk, type SliceUse } from './range-chunk.ts';
+import { looksPerRead, RangeScan } from './range-scan.ts';
 import { scanInSlices } from './scan-in-slices.ts';
 
 /**
@@ -21,7 +21,7 @@ export class SortedCursor {
   count = 0;
   readonly revision: number;
   readonly #request: RangeRequest;
-  /** The main and the sub revision of each version, in the order of the response. */
+  /** The main revision, the sub revision and the size of each version, in the order of the response. */
   #revisions = new Float64Array(0);
   #versionsRead = 0;
 
@@ -34,12 +34,13 @@ export class SortedCursor {
   *measure(state: StoreState, held: HeldBytes): Slices<void> {
     const { entries } = state.index;
     const take = (kv: Uint8Array, versions: number) => {
-      if (this.versions === 0) this.#revisions = new Float64Array(2 * versions);
+      if (this.versions === 0) this.#revisions = new Float64Array(3 * versions);
       const entry = state.index.find(keyOf(kv));
       const position = entries.positionAt(entry, this.revision);
       const bytes = entries.valueBytesAt(entry, position);
-      this.#revisions[2 * this.versions] = entries.mainAt(entry, position);
-      this.#revisions[2 * this.versions + 1] = entries.subAt(entry, position);
+      this.#revisions[3 * this.versions] = entries.mainAt(entry, position);
+      this.#revisions[3 * this.versions + 1] = entries.subAt(entry, position);
+      this.#revisions[3 * this.versions + 2] = bytes;
       this.versions++;
       this.bytes += delimitedSize(bytes);
       this.largestBytes = Math.max(this.largestBytes, bytes);
@@ -64,30 +65,12 @@ export class SortedCursor {
     return this.#versionsRead === this.versions;
   }
 
-  /** If the disk is slow, brings what `read` needs next into memory. Returns undefined if `read` may follow. */
-  fetch({ backend }: StoreState, account: Account): Promise<void> | undefined {
-    if (!backend.isSlow || this.isRead) return undefined;
-    const inSlice = Math.min(rangeSliceKeys.max, Math.ceil((rangeSliceBytes.max * this.versions) / this.bytes));
-    const length = Math.min(inSlice, this.versions - this.#versionsRead);
-    const keys = Array.from({ length }, (_, offset) => this.#keyAt(this.#versionsRead + offset));
-    return backend.fetch('key', { keys, account, isTransient: true });
-  }
-
-  /** Passes on the next versions, until the slice is full. Each is valid only until `copy` returns. */
-  read(state: StoreState, use: SliceUse, copy: (kv: Uint8Array) => void): void {
-    const { backend } = state;
-    const hasReadEnough = backend.beginSlice();
-    while (!this.isRead && !isSliceFull(use) && !hasReadEnough()) {
-      const key = this.#keyAt(this.#versionsRead);
-      const kv = state.checked(mainOf(key), subOf(key), backend.bucket('key').get(key, true));
-      copy(kv);
-      this.#versionsRead++;
-      use.keys++;
-      use.bytes += kv.length;
+  /** Adds the next versions to the chunk, until that or the slice is full. */
+  read(_state: StoreState, use: SliceUse, chunk: RangeChunk): void {
+    const revisions = this.#revisions;
+    for (; !this.isRead && !isSliceFull(use) && !chunk.isFull; use.keys += 1 / looksPerRead) {
+      const at = 3 * this.#versionsRead++;
+      chunk.addStored(revisions[at] as number, revisions[at + 1] as number, revisions[at + 2] as number);
     }
-  }
-
-  #keyAt(version: number): Uint8Array {
-    return revisionKey(this.#revisions[2 * version] as number, this.#revisions[2 * version + 1] as number);
   }
 }

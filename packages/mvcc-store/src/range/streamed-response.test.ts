@@ -114,7 +114,7 @@ it('sorted ranges in a txn outlast a compaction, and their order counts as memor
   change(opened, 0);
   const { done } = store.compact(store.revision);
   const response = await begun;
-  expect(store.sharing.clients.bytes).toBe(16 * keys);
+  expect(store.sharing.clients.bytes).toBe(24 * keys);
   expect((await readAll(opened, response)).equals(whole)).toBe(true);
   expect(store.sharing.clients.bytes).toBe(0);
   await settle(clock, done);
@@ -271,18 +271,43 @@ it.each([false, true])('values in the file are streamed intact while pages are r
   expect(disk.slowReads).toBeLessThan(10);
 });
 
-it('a chunk ends early if its values lie in many pages that are not cached', async () => {
+/** Small keys that were written in another order than their own, on a disk, with hardly any cache. */
+async function shuffledStore(count: number) {
   const disk = new SimulatedDisk();
   await disk.makeDirectory('d');
   const database = await Database.open({ disk, path: 'd/db', cacheBytes: 50_000 });
   const opened = await openTestStore({ valueCacheBytesMax: 10_000 }, database);
-  for (let i = 0; i < keys; i++) opened.store.put(put(keyAt((i * 271) % keys), 'v'.repeat(300)));
+  const keyOf = (i: number) => `key${String((i * 2713) % count).padStart(5, '0')}`;
+  for (let i = 0; i < count; i++) opened.store.put(put(keyOf(i), String(i).padEnd(100, '.')));
   await settle(opened.clock, opened.store.backend.forceCommit());
+  return opened;
+}
+
+it('a slice ends early if its values lie in many pages that are not cached', async () => {
+  const opened = await shuffledStore(10_000);
+  const { database, store } = opened;
   const response = await begin(opened, everything);
-  const reads = [database.pageReads];
-  const read = await readAll(opened, response, () => reads.push(database.pageReads));
-  const most = Math.max(...reads.slice(1).map((count, chunk) => count - (reads[chunk] ?? 0)));
+  const reads: number[] = [];
+  const beginSlice = store.backend.beginSlice.bind(store.backend);
+  store.backend.beginSlice = () => {
+    reads.push(database.pageReads);
+    return beginSlice();
+  };
+  await readAll(opened, response);
+  const most = Math.max(...reads.slice(1).map((count, slice) => count - (reads[slice] ?? 0)));
   expect(most).toBeGreaterThan(20);
   expect(most).toBeLessThan(40);
-  expect(read.equals(expected(opened))).toBe(true);
+});
+
+it.each<[string, Partial<RangeRequest>]>([
+  ['in key order', {}],
+  ['in descending order', { sortOrder: SortOrder.Descend }],
+])('small keys that were written in random order share the reads of their pages, %s', async (_, more) => {
+  const opened = await shuffledStore(10_000);
+  const request = { ...everything, ...more };
+  const response = await begin(opened, request);
+  const before = opened.database.pageReads;
+  const read = await readAll(opened, response);
+  expect(opened.database.pageReads - before).toBeLessThan(10_000 / 4);
+  expect(read.equals(expected(opened, request))).toBe(true);
 });

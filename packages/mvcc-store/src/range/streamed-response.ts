@@ -1,18 +1,22 @@
 import { assert, type Clock, type Timer } from '@quorate/ports';
 import { type Account, type HeldBytes, type Holding, limits, type Sharing, type Slices } from '@quorate/sharing';
-import { ChunkWriter } from '../result/chunk-writer.ts';
+import { blockBytes, ChunkWriter } from '../result/chunk-writer.ts';
 import { type AnswerHeader, encodeRangeResponse, encodeTxnResponse, rangeFrame } from '../result/encode-response.ts';
-import { rangeKvsTag } from '../result/packed-versions.ts';
 import type { StreamedResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
 import { requireSendable } from './answer-size.ts';
-import { isSliceFull, RangeCursor, type SliceUse } from './range-cursor.ts';
+import { isSliceFull, RangeChunk } from './range-chunk.ts';
+import { pause, RangeCursor } from './range-cursor.ts';
 import { isInKeyOrder } from './range-order.ts';
 import { type RangeScan, rangeSliceBytes } from './range-scan.ts';
 import { SortedCursor } from './sorted-cursor.ts';
 
 type Cursor = RangeCursor | SortedCursor;
+
+/** Versions up to this many bytes share their pages. The more of them a chunk has, the fewer reads each takes. */
+const smallVersionBytes = 512;
+const slicesPerChunkOfSmall = 4;
 
 /** Why the store ends a response early: the error for its reader, and the cause for the log. */
 const cutOffs = {
@@ -46,6 +50,9 @@ export class StreamedResponse implements StreamedResult {
   readonly #segments: (Uint8Array | Cursor)[];
   readonly #revision: number;
   readonly #chunks: ReturnType<Sharing['streams']['open']>;
+  readonly #chunkBytesMax: number;
+  readonly #largestBytes: number;
+  readonly #bytesOfAllPages: number;
   readonly #writer = new ChunkWriter();
   /** Counts the order of sorted ranges. */
   readonly #holding: Holding;
@@ -105,9 +112,11 @@ export class StreamedResponse implements StreamedResult {
     this.#segments = segments.reverse();
     this.#unreadBytes = this.length;
     this.#revision = Math.min(...cursors.map(({ revision }) => revision));
-    const largestBytes = Math.max(...cursors.map(({ largestBytes }) => largestBytes));
-    // The version that fills a slice may be the largest.
-    this.#chunks = context.sharing.streams.open(context.account, rangeSliceBytes.max + largestBytes);
+    this.#largestBytes = Math.max(...cursors.map(({ largestBytes }) => largestBytes));
+    this.#bytesOfAllPages = Math.max(...cursors.map(({ bytesOfAllPages }) => bytesOfAllPages));
+    const isOfSmall = this.length <= smallVersionBytes * this.versions.reduce((sum, versions) => sum + versions);
+    this.#chunkBytesMax = rangeSliceBytes.max * (isOfSmall ? slicesPerChunkOfSmall : 1);
+    this.#chunks = context.sharing.streams.open(context.account, this.#chunkBytesMax + this.#largestBytes);
     this.#state = state;
     this.#unpin = state.pins.pin(this.#revision, this.#onAwaited);
     this.#holding = context.sharing.answers.holdingOf(context.account);
@@ -121,7 +130,10 @@ export class StreamedResponse implements StreamedResult {
         this.close();
         return undefined;
       }
-      return await this.#chunks.read(this.#readChunk());
+      // Chunks grow with what the client has taken, so one that does not read holds little.
+      const bytesMax = Math.min(this.#chunkBytesMax, Math.max(blockBytes, this.length - this.#unreadBytes));
+      // The version that fills a chunk may be the largest.
+      return await this.#chunks.read(this.#readChunk(bytesMax), bytesMax + this.#largestBytes);
     } catch (error) {
       this.#reportCutOff(error instanceof Error ? error.message : String(error));
       this.close();
@@ -140,15 +152,24 @@ export class StreamedResponse implements StreamedResult {
     this.#holding.release();
   }
 
-  *#readChunk(): Slices<Uint8Array[]> {
+  *#readChunk(bytesMax: number): Slices<Uint8Array[]> {
+    const { account } = this.#context;
+    const chunk = new RangeChunk(this.#writer, bytesMax);
     const use = { keys: 0, bytes: 0 };
-    for (let segment = this.#segments.at(-1); segment && !isSliceFull(use); segment = this.#segments.at(-1)) {
+    for (let segment = this.#segments.at(-1); segment && !chunk.isFull; segment = this.#segments.at(-1)) {
       if (segment instanceof Uint8Array) this.#writer.write(segment);
       else {
-        yield* this.#readVersions(segment, use);
-        if (!segment.isRead) break;
+        yield* this.#fetch((state) => (segment instanceof RangeCursor ? segment.fetch(state, account) : undefined));
+        segment.read(this.#state, use, chunk);
       }
-      this.#segments.pop();
+      const isRead = segment instanceof Uint8Array || segment.isRead;
+      if (isRead) this.#segments.pop();
+      if (!isRead || isSliceFull(use)) yield* pause(use);
+    }
+    while (!chunk.isFilled) {
+      yield* this.#fetch((state) => chunk.fetch(state, account));
+      chunk.fill(this.#state);
+      if (!chunk.isFilled) yield;
     }
     const parts = this.#writer.takeChunk();
     for (const part of parts) this.#unreadBytes -= part.length;
@@ -158,14 +179,14 @@ export class StreamedResponse implements StreamedResult {
     return parts;
   }
 
-  *#readVersions(cursor: Cursor, use: SliceUse): Slices<void> {
-    const fetched = this.#failure ? undefined : cursor.fetch(this.#state, this.#context.account);
+  /** Waits for pages if the disk is slow. The revision is still pinned if it returns. */
+  *#fetch(fetch: (state: StoreState) => Promise<void> | undefined): Slices<void> {
+    const fetched = this.#failure ? undefined : fetch(this.#state);
     const { sharing, clock } = this.#context;
-    if (fetched) this.#state.readAheadFor(cursor.bytesOfAllPages, sharing.processBytes, clock.monotonicMs());
+    if (fetched) this.#state.readAheadFor(this.#bytesOfAllPages, sharing.processBytes, clock.monotonicMs());
     // The database must stay open until its pages have arrived, even if the response ends meanwhile.
     if (fetched) yield fetched.finally(this.#state.pins.pin(this.#revision));
     if (this.#failure) throw this.#failure;
-    cursor.read(this.#state, use, (kv) => this.#writer.writeField(rangeKvsTag, kv));
   }
 
   readonly #onAwaited = (isFinal: boolean): void => {

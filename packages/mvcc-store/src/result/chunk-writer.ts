@@ -1,6 +1,6 @@
 import { writeVarint } from '@quorate/protocol';
 
-const blockBytes = 64 * 1024;
+export const blockBytes = 64 * 1024;
 
 /** Blocks kept for later chunks of any response: enough for four chunks. */
 const spareBlocksMax = 36;
@@ -15,42 +15,54 @@ const spareBlocks: Uint8Array[] = [];
  * chunk would cost more in page faults and garbage collection than it takes to read and encrypt the chunk.
  */
 export class ChunkWriter {
-  /** The parts of the chunk that is being written, except the open block. */
-  #parts: Uint8Array[] = [];
-  #block: Uint8Array | undefined;
-  #used = 0;
+  /** The blocks of the chunk that is being written. All but the last are full. */
+  #blocks: Uint8Array[] = [];
+  /** The length of that chunk so far. */
+  chunkBytes = 0;
   /** Blocks that the reader may still refer to, oldest first, each with the offset in the response at which it ends. */
   readonly #lent: { readonly block: Uint8Array; readonly end: number }[] = [];
   #offset = 0;
 
   write(bytes: Uint8Array): void {
-    for (let from = 0; from < bytes.length; ) {
-      this.#block ??= spareBlocks.pop() ?? new Uint8Array(Buffer.allocUnsafeSlow(blockBytes).buffer);
-      const length = Math.min(bytes.length - from, blockBytes - this.#used);
-      this.#block.set(length === bytes.length ? bytes : bytes.subarray(from, from + length), this.#used);
-      from += length;
-      this.#used += length;
-      if (this.#used === blockBytes) this.#closeBlock();
-    }
+    this.writeAt(this.reserve(bytes.length), bytes);
   }
 
-  /** Writes a field with its tag and length. */
-  writeField(tag: number, bytes: Uint8Array): void {
-    if (this.#block !== undefined && this.#used + fieldStart.length < blockBytes) {
-      this.#block[this.#used] = tag;
-      this.#used = writeVarint(this.#block, this.#used + 1, bytes.length);
-    } else {
-      fieldStart[0] = tag;
-      this.write(fieldStart.subarray(0, writeVarint(fieldStart, 1, bytes.length)));
+  /** Writes the tag and the length of a field. */
+  writeFieldStart(tag: number, length: number): void {
+    fieldStart[0] = tag;
+    const end = writeVarint(fieldStart, 1, length);
+    const offset = this.reserve(end);
+    for (let at = 0; at < end; at++) this.#blockAt(offset + at)[(offset + at) % blockBytes] = fieldStart[at] as number;
+  }
+
+  /** Leaves room in the chunk, and returns its offset. It holds old data until {@link writeAt} has filled it. */
+  reserve(length: number): number {
+    this.chunkBytes += length;
+    while (this.#blocks.length * blockBytes < this.chunkBytes) {
+      this.#blocks.push(spareBlocks.pop() ?? new Uint8Array(Buffer.allocUnsafeSlow(blockBytes).buffer));
     }
-    this.write(bytes);
+    return this.chunkBytes - length;
+  }
+
+  writeAt(offset: number, bytes: Uint8Array): void {
+    for (let from = 0; from < bytes.length; ) {
+      const start = (offset + from) % blockBytes;
+      const length = Math.min(bytes.length - from, blockBytes - start);
+      this.#blockAt(offset + from).set(length === bytes.length ? bytes : bytes.subarray(from, from + length), start);
+      from += length;
+    }
   }
 
   /** What was written since the last call. */
   takeChunk(): Uint8Array[] {
-    this.#closeBlock();
-    const parts = this.#parts;
-    this.#parts = [];
+    const parts = this.#blocks.map((block, index) => {
+      const part = block.subarray(0, this.chunkBytes - index * blockBytes);
+      this.#offset += part.length;
+      this.#lent.push({ block, end: this.#offset });
+      return part;
+    });
+    this.#blocks = [];
+    this.chunkBytes = 0;
     return parts;
   }
 
@@ -65,13 +77,7 @@ export class ChunkWriter {
     }
   }
 
-  #closeBlock(): void {
-    const block = this.#block;
-    if (block === undefined) return;
-    this.#offset += this.#used;
-    this.#parts.push(block.subarray(0, this.#used));
-    this.#lent.push({ block, end: this.#offset });
-    this.#block = undefined;
-    this.#used = 0;
+  #blockAt(offset: number): Uint8Array {
+    return this.#blocks[Math.floor(offset / blockBytes)] as Uint8Array;
   }
 }

@@ -118,6 +118,11 @@ export class StoreState {
     return this.#read(entry, entries.mainAt(entry, position), entries.subAt(entry, position), bytes, isTransient);
   }
 
+  /** The record of a revision, which the index says has `bytes`. It is valid only until the next read. */
+  readRecord(main: number, sub: number, bytes: number): Uint8Array {
+    return this.#read(undefined, main, sub, bytes, true);
+  }
+
   /**
    * The encoded KeyValue of a key at a revision; undefined if the key did not exist, or the revision is below `floor`.
    * Only a caller that has pinned history may pass an earlier compaction's revision for that.
@@ -232,14 +237,14 @@ export class StoreState {
     return this.#read(entry, entries.main(entry), entries.sub(entry), entries.valueBytes(entry), isTransient);
   }
 
-  #read(entry: number, main: number, sub: number, bytes: number, isTransient: boolean): Uint8Array {
+  #read(entry: number | undefined, main: number, sub: number, bytes: number, isTransient: boolean): Uint8Array {
     writeRevisionKey(scratchKey, main, sub);
     const isCopied = !isTransient && bytes <= copiedRecordBytesMax;
     const kv = this.backend.bucket('key').get(scratchKey, isTransient || isCopied);
     if (kv?.length === bytes) return this.checked(main, sub, isCopied ? withoutPage(kv) : kv);
-    const shown = JSON.stringify(keyText(this.index.entries.key(entry)));
+    const shown = entry === undefined ? '' : ` of the key ${JSON.stringify(keyText(this.index.entries.key(entry)))}`;
     const problem = kv === undefined ? 'is not in it' : `has ${kv.length} bytes instead of ${bytes}`;
-    throw this.#damaged(`revision ${main}/${sub} of the key ${shown} ${problem}`);
+    throw this.#damaged(`revision ${main}/${sub}${shown} ${problem}`);
   }
 
   /** Every read that finds wrong content gets its error here, so that each of them starts a repair. */
