@@ -2,7 +2,7 @@
 
 export { agreementOf } from './checks/agreement-findings.ts';
 export { callerText, heldMany, holderOf, laggingRevisions } from './checks/client-findings.ts';
-export { type ClusterSource, isUnknownMethod } from './checks/cluster-source.ts';
+export { type ClusterSource, isUnknownMethod, refusalIn } from './checks/cluster-source.ts';
 export {
   type Alarm,
   type Certificate,

@@ -97,4 +97,8 @@ it('members with different JWT keys are told so, and the same keys cure it', asy
   writeFileSync(keyOf(b), a.name);
   await b.bounce('SIGTERM');
   await succeeds([a], 'doctor', root);
+
+  // The manual's loop goes on for the statuses 1 and 2.
+  const statusFor = async (...flags: string[]) => (await ctl([a], 'doctor', '--can-stop=m2', ...flags)).code;
+  expect([await statusFor(root), await statusFor('--user=root:wrong'), await statusFor()]).toEqual([1, 128, 128]);
 });

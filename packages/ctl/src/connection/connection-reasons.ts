@@ -1,5 +1,7 @@
-/** Messages of the client's libraries about failed connections, and what they mean for the user. */
-const causes: readonly (readonly [said: RegExp, cause: string])[] = [
+type Cause = readonly [said: RegExp, cause: string];
+
+/** No further attempt gets past these. */
+const certificateCauses: readonly Cause[] = [
   [
     /signed by unknown authority/,
     "the server's certificate is signed by an authority that this machine does not trust; see --cacert",
@@ -9,6 +11,11 @@ const causes: readonly (readonly [said: RegExp, cause: string])[] = [
     /alert (bad certificate|unknown ca|certificate expired)/,
     "the server does not accept the client's certificate; see --cert and --key",
   ],
+];
+
+/** Messages of the client's libraries about failed connections, and what they mean for the user. */
+const causes: readonly Cause[] = [
+  ...certificateCauses,
   [
     /closed the connection after the TLS handshake/,
     "the server closed the connection after the TLS handshake. It may not accept the client's certificate: see --cert and --key, and the server's log",
@@ -43,6 +50,11 @@ export function noAnswerFrom(endpoints: readonly string[], reasons = ''): string
   const known = connectionReasons(reasons);
   if (known.length > 0) return known.map((reason) => `No response from ${reason}.`).join('\n');
   return `No response from ${endpoints.join(', ')} in time. If a member is running there, the request may need longer (see --command-timeout), or the cluster has no leader (see \`endpoint status\`).`;
+}
+
+/** Whether a hint of {@link noAnswerFrom} says that one side does not accept the other's certificate. */
+export function needsOtherCertificates(hint: string): boolean {
+  return certificateCauses.some(([, cause]) => hint.includes(cause));
 }
 
 function connectionReasons(reasons: string): string[] {

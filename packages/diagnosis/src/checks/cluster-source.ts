@@ -14,6 +14,8 @@ export interface ClusterSource {
   presentedCertificates?(member: MemberView): Promise<readonly Certificate[]>;
   /** Why the others would refuse the certificate at a member's peer URL, as far as that shows from outside. */
   peerCertificateProblem?(member: MemberView): Promise<string | undefined>;
+  /** Whether a URL is an address of this machine at which nothing listens. */
+  isVacant?(url: string): Promise<boolean>;
 }
 
 /** Whether a call failed because the member is an etcd, or an older Quorate. */

@@ -26,6 +26,8 @@ export interface MemberView {
   readonly start?: StartView | undefined;
   /** Whether it responds, but does not show its status to this user. */
   readonly isRefusing?: boolean;
+  /** Whether its URLs are addresses of the machine that asks, and nothing listens at them. */
+  readonly isVacant?: boolean | undefined;
   /** Who responds in its place, if it serves another cluster. It has no status then, because it does not count. */
   readonly apart?: Responder & { readonly revision: number };
   readonly certificates?: readonly Certificate[] | undefined;

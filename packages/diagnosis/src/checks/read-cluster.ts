@@ -218,7 +218,9 @@ async function withStatus(
   } catch (error) {
     const isRefusing = isRefusal(error as Error);
     if (isRefusing) noteGap(gaps, 'the status', listed.id)(error as Error);
-    return { ...listed, status: undefined, error: (error as Error).message, isRefusing };
+    const urls = [...listed.clientUrls, ...listed.peerUrls];
+    const isVacant = urls.length > 0 && (await Promise.all(urls.map((url) => source.isVacant?.(url)))).every(Boolean);
+    return { ...listed, status: undefined, error: (error as Error).message, isRefusing, isVacant };
   }
 }
 

@@ -8,6 +8,9 @@ interface Trouble {
   readonly isDown?: boolean;
   /** Whether it runs, although our connections are refused. */
   readonly isWalled?: boolean;
+  /** Whether we ask on its machine. */
+  readonly isHere?: boolean;
+  readonly isLeaderless?: boolean;
   readonly isLearner?: boolean;
   /** How many readings of its metrics lack the entry that the check commits. */
   readonly lateFor?: number;
@@ -24,14 +27,19 @@ interface Trouble {
 
 /** Checks members 1, 2 and so on, of which the first leads. */
 async function check(...troubles: Trouble[]) {
-  const members = troubles.map(({ isLearner }, at) => ({ ID: `${at + 1}`, name: `m${at + 1}`, isLearner }));
+  const members = troubles.map(({ isLearner }, at) => ({
+    ID: `${at + 1}`,
+    name: `m${at + 1}`,
+    peerURLs: [`${at}`],
+    isLearner,
+  }));
   const readings: string[] = [];
   let questions = 0;
   const commits = troubles.filter(({ lateFor, isDown }) => !lateFor && !isDown).length > troubles.length / 2;
   let raftIndex = troubles[0]?.isLoaded ? '9' : '10';
   const source: ClusterSource = {
     async call<Answer>(path: string, _request: object, id = '1') {
-      const { isDown, isWalled } = troubles[Number(id) - 1] ?? {};
+      const { isDown, isWalled, isLeaderless } = troubles[Number(id) - 1] ?? {};
       if (isDown || isWalled) throw new Error('connection refused');
       if (path === 'maintenance/alarm' && !commits) throw new Error('timed out');
       if (path === 'maintenance/alarm') raftIndex = '11';
@@ -39,7 +47,12 @@ async function check(...troubles: Trouble[]) {
       if (path === 'build/status') return { version: build ?? '0.3.0' } as Answer;
       if (path === 'support/checkstart' && build) throw new Error('Unimplemented');
       if (path === 'support/checkstart') return (troubles[Number(id) - 1]?.start?.(++questions) ?? {}) as Answer;
-      const status = { version: build === 'etcd' ? '3.5.36' : '3.7.1', leader: '1', raftIndex, raftAppliedIndex: '10' };
+      const status = {
+        version: build === 'etcd' ? '3.5.36' : '3.7.1',
+        leader: isLeaderless ? '0' : '1',
+        raftIndex,
+        raftAppliedIndex: '10',
+      };
       return { header: { member_id: id }, members, ...status } as Answer;
     },
     async fetchText(_path, id) {
@@ -57,6 +70,7 @@ async function check(...troubles: Trouble[]) {
       const synced = build ? syncs : `quorate_log_synced_index ${applied}`;
       return ['etcd_server_id 1', `etcd_server_proposals_applied_total ${applied}`, ...links, more, synced].join('\n');
     },
+    isVacant: async (url) => Boolean(troubles[Number(url)]?.isHere && troubles[Number(url)]?.isDown),
     keyText: String,
     pause: async () => {},
   };
@@ -80,6 +94,9 @@ const problem = (check: string, peer_id?: string) => ({
 });
 const syncs = (count: number) => ({ build: '0.2.3', metrics: `etcd_disk_wal_fsync_duration_seconds_count ${count}` });
 const walled = { isWalled: true };
+const down = { isDown: true };
+const downHere = { isDown: true, isHere: true };
+const alone = { isLeaderless: true, unreached: [2, 3] };
 const mute = { metrics: new Error('404') };
 const etcd = { build: 'etcd' };
 const short = { metrics: 'quorate_memory_is_short 1' };
@@ -104,10 +121,26 @@ it.each<[string, Trouble[], string, string[]]>([
   ['two run 0.2, and sync the entry', [{}, { build: '0.2.3' }, { build: '0.2.3' }], 'yyy', []],
   ['one runs 0.2, has applied the entry, and finishes no sync', [{}, {}, syncs(7)], 'nny', ['member-behind']],
   ['one runs 0.2 without syncs', [{}, {}, syncs(0)], '??y', []],
-  ['two are down', [{}, { isDown: true }, { isDown: true }], 'nyy', ['member-down']],
+  ['two are down, which looks like a firewall', [alone, down, down], 'n??', ['member-down']],
+  ['two are down, and we ask on the machine of one', [alone, downHere, down], 'nyy', ['member-down']],
+  [
+    'three of five are down, and we ask on the machine of one',
+    [alone, alone, downHere, down, down],
+    'nnyyy',
+    ['member-down'],
+  ],
+  ['one is down, and the others have no leader', [alone, alone, down], 'nny', ['no-leader', 'member-down']],
+  ['a firewall cuts off the first and us', [alone, walled, walled], 'n??', ['member-down']],
+  [
+    'it has just done so, and the first still leads',
+    [{ ...never, unreached: [2, 3] }, { ...walled, ...never }, walled],
+    'n??',
+    ['member-down'],
+  ],
+  ['one is down, and a firewall rejects us at another', [{}, walled, down], 'nny', ['member-down']],
   ['a firewall rejects us at two', [{}, walled, walled], '???', ['member-down']],
-  ['it does, and the first shows no links', [mute, walled, walled], 'nnn', ['member-down', 'unchecked']],
-  ['it does, and the first commits without links', [{ unreached: [2, 3] }, walled, walled], 'nnn', ['member-down']],
+  ['it does, and the first shows no links', [mute, walled, walled], 'n??', ['member-down', 'unchecked']],
+  ['it does, and the first commits without links', [{ unreached: [2, 3] }, walled, walled], 'n??', ['member-down']],
   [
     'it does, and only the start check shows the old connections',
     [{ ...mute, ...problem('peers', '3') }, mute, walled],

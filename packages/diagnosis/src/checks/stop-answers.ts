@@ -1,3 +1,4 @@
+import { adviceOf } from '../conditions/advice.ts';
 import {
   type ClusterView,
   isInCluster,
@@ -49,6 +50,7 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
   const unseen = pairsOf(voters.filter((voter) => voter !== leader && voter.status && !voter.status.build));
   const quorum = quorumOf(voters.length);
   const obstacle = obstacleIn(view);
+  const unseenQuorum = unseenQuorumIn(view);
   // Listing the alarms is the new entry. If a sound leader did not commit it, members may have stored only older ones.
   const isUnproven = leader && !weaknesses.get(leader) && view.gaps?.some(({ what }) => what === 'the alarms');
 
@@ -83,6 +85,11 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
     const name = nameOf(member);
     if (obstacle === undefined && isOut(member, view))
       return { member, canStop: true, text: `${name} can be stopped now.` };
+    if (unseenQuorum?.includes(member) && isRefused(member) && !isInCluster(member, view)) {
+      const seen = `${namesOf(unseenQuorum)} may be down, or may be serving behind a firewall`;
+      const text = `It is not known whether ${name} can be stopped: ${seen}. ${adviceOf({ key: 'hint/ask-there', member: name })}`;
+      return { member, canStop: undefined, text };
+    }
     if (!isUnproven && serves((weakness) => !weakness, [...broken, ...untried, ...(member === leader ? unseen : [])]))
       return returnAnswerOf(member, view);
     const reasons = reasonsWithout(member);
@@ -133,15 +140,32 @@ function isOut(member: MemberView, view: ClusterView): boolean {
 }
 
 /**
- * A firewall may refuse new connections too. So the leader, or without one any member, must have lost its old ones, and
- * no entry may have been committed with the help of members that we do not see.
+ * A firewall refuses connections as a machine without the process does. So either the member's own machine must show
+ * that nothing listens, or those that we cannot ask must be unable to serve with it.
  */
-function isDown(member: MemberView, { members, hasCommitted }: ClusterView): boolean {
-  if (!/connection refused|ECONNREFUSED/.test(member.error ?? '')) return false;
+function isDown(member: MemberView, view: ClusterView): boolean {
+  if (member.isVacant) return true;
+  if (!isRefused(member)) return false;
+  const voters = votersOf(view.members);
+  const leader = leaderOf(view.members);
+  if (leader && view.hasCommitted) {
+    // A leader that has committed without the links for it has metrics that cannot be trusted.
+    const followers = voters.filter((voter) => voter !== leader && reaches(leader, voter));
+    return reaches(leader, member) === false && followers.length + 1 >= quorumOf(voters.length);
+  }
+  if (unseenQuorumIn(view) !== undefined) return false;
+  return (leader ? [leader] : view.members).some((witness) => reaches(witness, member) === false);
+}
+
+function isRefused({ error = '' }: MemberView): boolean {
+  return /connection refused|ECONNREFUSED/.test(error);
+}
+
+/** The voters that cannot be asked, if they are enough to serve without those that can. */
+function unseenQuorumIn({ members }: ClusterView): MemberView[] | undefined {
   const voters = votersOf(members);
-  if (hasCommitted && voters.filter(({ keepsUp }) => keepsUp).length < quorumOf(voters.length)) return false;
-  const leader = leaderOf(members);
-  return (leader ? [leader] : members).some((witness) => reaches(witness, member) === false);
+  const unseen = voters.filter(({ name, status, apart, isVacant }) => name !== '' && !status && !apart && !isVacant);
+  return unseen.length >= quorumOf(voters.length) ? unseen : undefined;
 }
 
 /** Whether this many of the members all reach each other. */

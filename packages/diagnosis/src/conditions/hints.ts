@@ -8,10 +8,12 @@ export const hints = {
     'A member accepts only tokens that were signed with its own key. Give all members the same --auth-token and the same key files, restart them one at a time, and check their clocks.',
   'given-token':
     'The token of --auth-jwt-token has expired, or this member has another key than its issuer. Get a new one, and give all members the same keys in --auth-token.',
+  'ask-there': 'Ask on the machine of {member}, which shows whether it runs.',
   'odd-voters': 'Use an odd number.',
   'faster-disks': ofResources['disk-slow'].advice,
   defragment: 'Defragment it to free them.',
   'close-way-back': 'To close it for good, restart every member with hold-cluster-version=false.',
+  'give-up-way-back': 'To give up the way back to that etcd, restart every member with hold-cluster-version=false.',
   'old-backups': 'The list says how to remove them.',
   'unseen-certificates': 'Check them yourself.',
   'set-aside':

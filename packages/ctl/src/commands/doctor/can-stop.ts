@@ -1,5 +1,7 @@
-import { readCluster, stopAnswersOf } from '@quorate/diagnosis/internal';
+import { readCluster, refusalIn, stopAnswersOf } from '@quorate/diagnosis/internal';
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { CommandContext } from '../../command-spec.ts';
+import { needsOtherCertificates } from '../../connection/connection-reasons.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';
 import type { MemberSource } from './member-source.ts';
@@ -8,10 +10,17 @@ import { shownLine } from './report.ts';
 /** Above the statuses for which the manual's loop waits. */
 const cannotReturnStatus = 3;
 
-/** `doctor --can-stop MEMBER`. Only a yes has the exit status 0. */
+/** Without these, no answer is known. */
+const essential = new Set(['the status', 'the alarms', 'the start check']);
+
+/** `doctor --can-stop MEMBER`. Only a yes has the exit status 0. Refused credentials count as wrong arguments. */
 export async function canStop(context: CommandContext, source: MemberSource, wanted: string): Promise<number> {
   const view = await readCluster(source).catch((error: Error & { hint?: string }) => {
-    throw new CtlError(exitCode.badConnection, `nothing could be checked: ${error.message}`, error.hint);
+    const { message, hint } = error;
+    const isRefused =
+      refusalIn(message) || message.includes('authentication failed') || needsOtherCertificates(message);
+    const status = isRefused ? exitCode.badArguments : exitCode.badConnection;
+    throw new CtlError(status, `nothing could be checked: ${message}`, hint);
   });
   if (context.io.interrupted.aborted) throw new CtlError(exitCode.interrupted, 'context canceled');
   const id = wanted.toLowerCase().replace(/^0+/, '');
@@ -35,7 +44,11 @@ export async function canStop(context: CommandContext, source: MemberSource, wan
       text,
     }),
   });
-  if (answer.canStop === undefined) return exitCode.badConnection;
+  if (answer.canStop === undefined) {
+    const refused = view.gaps?.find(({ what, reason }) => essential.has(what) && refusalIn(reason) === 'log-in');
+    if (refused) throw badArguments(`could not read ${refused.what}: ${refused.reason}`, adviceOf('hint/log-in'));
+    return exitCode.badConnection;
+  }
   if (answer.canReturn === false) return cannotReturnStatus;
   return answer.canStop ? exitCode.ok : exitCode.error;
 }

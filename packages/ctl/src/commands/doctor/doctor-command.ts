@@ -20,7 +20,7 @@ export const doctorCommand: CommandSpec = {
     stringFlag(
       'can-stop',
       '',
-      'only say whether the others go on serving if the member with this name or id stops now, and it can return: exit status 0 for yes, 1 for no, 2 if not known, 3 if only its return would fail',
+      'only say whether the others go on serving if the member with this name or id stops now, and it can return: exit status 0 for yes, 1 for no, 2 if not known, 3 if only its return would fail, 128 if the credentials are refused',
     ),
     stringsFlag('metrics-endpoints', [], 'where members that run etcd serve /metrics, if not at their client URLs'),
   ],

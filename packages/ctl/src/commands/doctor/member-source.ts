@@ -10,6 +10,7 @@ import type { Cluster } from '../../connection/cluster.ts';
 import { fetchPage } from '../../connection/fetch-page.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
+import { isVacantAddress } from './vacant-address.ts';
 import { certificateProblemAt, visibleCertificates } from './visible-certificates.ts';
 
 const { MemberList } = services['etcdserverpb.Cluster'];
@@ -32,6 +33,7 @@ interface Probe extends Omit<GivenEndpoint, 'error'> {
 /** Gives the checks the gateway's JSON over gRPC, which works even where the gateway is off. */
 export class MemberSource implements ClusterSource {
   readonly keyText = keyText;
+  readonly isVacant = isVacantAddress;
   /** Who responds at each of the given endpoints. */
   readonly endpoints: Promise<readonly GivenEndpoint[]>;
   readonly #context: CommandContext;

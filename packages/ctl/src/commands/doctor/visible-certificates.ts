@@ -26,8 +26,8 @@ export async function visibleCertificates(
 }
 
 /**
- * Why the other members would refuse the certificate at a peer URL. Undefined if nothing shows, also if the URL cannot
- * be reached from here. Who has signed it is not checked, because only the members know whom they trust.
+ * Returns the reason why the other members would refuse the certificate at a peer URL. Returns undefined if we find no
+ * fault in it, or cannot reach the URL. The issuer is not checked, because only the members know which CAs they trust.
  */
 export async function certificateProblemAt(
   url: string,

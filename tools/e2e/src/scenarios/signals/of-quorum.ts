@@ -43,6 +43,40 @@ export const ofQuorum: readonly Fault[] = [
   },
   {
     condition: 'member-down',
+    name: 'two members are killed, which only their own machines can tell',
+    alerts: ['QuorateMemberDown'],
+    isOnEtcd: true,
+    async run(world, signals) {
+      const [a, b, c] = await signals.watch(await world.cluster());
+      await Promise.all([b.stop('SIGKILL'), c.stop('SIGKILL')]);
+      await signals.raised(/m2 and m3 are not responding/);
+      await eventually('loss of the leader', async () => (await metricAt(a, 'etcd_server_has_leader')) === 0);
+      await signals.answers((member) => (member === a ? 1 : 2));
+      signals.host = b;
+      await signals.canStopOnly(b, c);
+      for (const member of [b, c]) member.restart();
+    },
+  },
+  {
+    condition: 'no-leader',
+    name: 'a firewall rejects whatever one machine sends to the others, and doctor runs there',
+    alerts: ['QuorateNoLeader'],
+    needs: 'command -v nft',
+    async run(world, signals) {
+      const [a, b, c] = await signals.watch(await world.cluster());
+      const rule = `ip daddr { ${b.host}, ${c.host} } meta l4proto tcp reject with tcp reset`;
+      world.shell(`nft 'table ip wall { chain output { type filter hook output priority 0; ${rule}; }; }'`, a);
+      await signals.raised(/m1 responds, but knows of no leader/);
+      await writes([b, c]);
+      signals.host = a;
+      await signals.answers((member) => (member === a ? 1 : 2));
+      signals.host = undefined;
+      await signals.canStopOnly(a);
+      world.shell('nft delete table ip wall', a);
+    },
+  },
+  {
+    condition: 'member-down',
     name: 'a pod is gone, and so is its scrape target',
     alerts: ['QuorateMemberMissing'],
     async run(world, signals) {

@@ -29,6 +29,8 @@ export interface Expected {
 export class Signals {
   /** The members whose endpoints `doctor` gets. */
   members: readonly MemberProcess[] = [];
+  /** The member on whose machine `quoratectl` runs. By default, it has one of its own. */
+  host: MemberProcess | undefined;
   /** More flags of `quoratectl`. */
   flags: readonly string[] = [];
   /** Whether `doctor` has named the fault. */
@@ -62,7 +64,8 @@ export class Signals {
   /** Runs `quoratectl`, also against etcd. */
   ctl(...words: string[]): Promise<CommandResult> {
     const endpoints = `--endpoints=${this.members.map(({ endpoint }) => endpoint)}`;
-    return this.#world.run([inRepository('bin/quoratectl'), endpoints, ...this.flags, ...words]);
+    const there = this.host ? this.#world.on(this.host) : [];
+    return this.#world.run([...there, inRepository('bin/quoratectl'), endpoints, ...this.flags, ...words]);
   }
 
   /** Runs the commands that a finding suggests, as they are. Each must succeed. */
