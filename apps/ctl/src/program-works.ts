@@ -12,7 +12,7 @@ export const programWorks: ProgramWorks = {
   usage: async () => ({
     openFile: (await import('./usage/open-usage-file.ts')).openUsageFile,
     scan: (await import('./usage/scan-usage.ts')).scanUsage,
-    changes: (await import('./usage/in-snapshot.ts')).changesInSnapshot,
+    inSnapshot: (await import('./usage/in-snapshot.ts')).inSnapshot,
   }),
   backup: {
     list: async () => (await import('./backup/list.ts')).listBackups,

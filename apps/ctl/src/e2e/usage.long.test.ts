@@ -90,24 +90,42 @@ it('a member, its snapshot and etcd give the same counts, and a user sees only r
   expect(await run(ours, 'usage')).toMatchObject({ code: 1, stdout: '' });
 }, 120_000);
 
-it('reads a large etcd in a snapshot, unless that shows keys which the user does not see', async () => {
-  await using etcd = await MemberProcess.single({ kind: 'etcd', flags: ['--bcrypt-cost=4', '--unsafe-no-fsync'] });
-  await using proxy = await startProxy('grpc-proxy', [`--endpoints=${etcd.endpoint}`, '--namespace=jobs/']);
-  await using client = new EtcdClient({ endpoints: etcd.endpoint, callTimeoutMs: 60_000 });
-  for (let count = 0; count < 70; count++) await client.kv.put(`blobs/${count % 2}`, Buffer.alloc(1_000_000));
-  await client.kv.put('jobs/own/state', 'x');
-  expect(await counts(etcd)).toMatchObject({ total: { keys: 3, versions: 71 } });
-  expect(await counts(etcd, 'none/')).toMatchObject({ revision: 72 });
-  await client.kv.put('own/state', 'a');
-  await client.kv.delete('own/state');
-  await client.kv.put('own/state', 'b');
-  const history = 'revision 73: version 1\na\nrevision 74: deleted\nrevision 75: version 1\nb\n';
-  expect(await run(etcd, 'history', 'own/state')).toMatchObject({ stdout: history });
-  expect(await (await fetch(`${etcd.endpoint}/metrics`)).text()).toMatch(/^etcd_debugging_mvcc_events_total 0$/m);
-  expect(await counts(proxy)).toMatchObject({ total: { keys: 1, prefixes: [{ name: 'own/' }] } });
-  await addReader(etcd);
-  expect(await counts(etcd, '--user=ann:secret')).toMatchObject({ isPartial: true, total: { keys: 1 } });
-}, 120_000);
+// etcd 3.6 shows its status, with its size, only to administrators.
+it.each(['3.6', '3.7'] as const)(
+  'reads a large etcd %s in a snapshot, and without one only if forced',
+  async (release) => {
+    const flags = ['--bcrypt-cost=4', '--unsafe-no-fsync'];
+    await using etcd = await MemberProcess.single({ kind: 'etcd', program: [realEtcdProgram('etcd', release)], flags });
+    await using proxy = await startProxy('grpc-proxy', [`--endpoints=${etcd.endpoint}`, '--namespace=jobs/']);
+    await using client = new EtcdClient({ endpoints: etcd.endpoint, callTimeoutMs: 60_000 });
+    for (let count = 0; count < 70; count++) await client.kv.put(`blobs/${count % 2}`, Buffer.alloc(1_000_000));
+    await client.kv.put('jobs/own/state', 'x');
+    expect(await counts(etcd)).toMatchObject({ total: { keys: 3, versions: 71 } });
+    expect(await counts(etcd, 'none/')).toMatchObject({ revision: 72 });
+    await client.kv.put('own/state', 'a');
+    await client.kv.delete('own/state');
+    await client.kv.put('own/state', 'b');
+    const history = 'revision 73: version 1\na\nrevision 74: deleted\nrevision 75: version 1\nb\n';
+    expect(await run(etcd, 'history', 'own/state')).toMatchObject({ stdout: history });
+    expect((await run(etcd, 'tree', '--depth=1')).stdout).toBe('.\n├── blobs/ (2)\n├── jobs/ (1)\n└── own/ (1)\n');
+    const refusal = (reason: string) => ({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringMatching(`MiB.*${reason}.*\n.*--force`),
+    });
+    for (const name of ['usage', 'tree']) expect(await run(proxy, name)).toMatchObject(refusal('namespace'));
+    expect(await (await fetch(`${etcd.endpoint}/metrics`)).text()).toMatch(/^etcd_debugging_mvcc_events_total 0$/m);
+    expect(await counts(proxy, '--force')).toMatchObject({ total: { keys: 1, prefixes: [{ name: 'own/' }] } });
+    await addReader(etcd);
+    const ann = '--user=ann:secret';
+    expect(await run(etcd, 'tree', ann)).toMatchObject({ code: 0, stdout: expect.stringContaining('state') });
+    expect(await run(etcd, 'usage', ann)).toMatchObject(refusal('role root'));
+    expect(await run(etcd, 'history', 'jobs/own/state', ann)).toMatchObject(refusal('role root'));
+    expect(await counts(etcd, ann, '--force')).toMatchObject({ isPartial: true, total: { keys: 1 } });
+    expect((await run(etcd, 'history', 'jobs/own/state', ann, '--force')).stdout).toBe('revision 72: version 1\nx\n');
+  },
+  120_000,
+);
 
 const oldEtcd = findRealEtcd('etcd', '3.4');
 

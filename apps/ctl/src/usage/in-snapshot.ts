@@ -1,55 +1,27 @@
 import { mkdtempSync, rmSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { type EtcdClient, isEtcdError, type WatchEvent } from '@quorate/client';
-import { freeBytesNowIn } from '@quorate/node-ports';
-import type { UsageRequest, UsageResponse } from '@quorate/protocol';
+import { type EtcdClient, isEtcdError } from '@quorate/client';
+import { freeBytesNowIn, NodeDisk } from '@quorate/node-ports';
+import { saveDatabaseSnapshot } from '@quorate/snapshot';
 import { type IndexedFile, openUsageFile } from './open-usage-file.ts';
 
 /**
- * A larger etcd is read in a snapshot if possible. Its writes wait while it reads its history for a watch, and while it
- * counts the keys beyond a page.
+ * Reads a temporary snapshot. Resolves with the reason instead if the user gets none, if it would fill more than half
+ * of the free space, or if it has other keys than the client sees.
  */
-const scannedBytesMax = 64 * 1024 ** 2;
-
-/** Counts in a snapshot. Resolves with undefined where {@link inSnapshot} does. */
-export function usageInSnapshot(
-  client: EtcdClient,
-  request: UsageRequest,
-  signal: AbortSignal,
-): Promise<UsageResponse | undefined> {
-  return inSnapshot(client, signal, (file) => file.usage(request));
-}
-
-/** A key's changes in a snapshot, oldest first. Resolves with undefined where {@link inSnapshot} does. */
-export async function changesInSnapshot(
-  client: EtcdClient,
-  key: Uint8Array,
-  signal: AbortSignal,
-): Promise<readonly WatchEvent[] | undefined> {
-  const { revision } = await client.kv.range(key, { countOnly: true, signal });
-  return await inSnapshot(client, signal, (file) => (file.revision >= revision ? file.changes(key) : undefined));
-}
-
-/**
- * Reads a temporary snapshot. Resolves with undefined if etcd is small or gives the user none, if it would fill more
- * than half of the free space, or if it has other keys than the client sees.
- */
-async function inSnapshot<Result>(
+export async function inSnapshot<Result extends object>(
   { kv, maintenance }: EtcdClient,
   signal: AbortSignal,
   read: (file: IndexedFile) => Result,
-): Promise<Result | undefined> {
-  // Some versions of etcd tell their size only to administrators.
-  const { dbSize = 0, dbSizeInUse = 0 } = (await maintenance.status({ signal }).catch(() => undefined)) ?? {};
-  if (dbSizeInUse <= scannedBytesMax) return undefined;
+): Promise<Result | string> {
+  const { dbSize = 0 } = (await maintenance.status({ signal }).catch(() => undefined)) ?? {};
   let folder: string;
   try {
-    if (freeBytesNowIn(tmpdir()) < 2 * dbSize) return undefined;
+    if (freeBytesNowIn(tmpdir()) < 2 * dbSize)
+      return `${tmpdir()} has no room for twice its size. Set TMPDIR to another folder`;
     folder = mkdtempSync(`${tmpdir()}/quoratectl-usage-`);
   } catch {
-    // A container may have no folder that can be written.
-    return undefined;
+    return `${tmpdir()} cannot be written. Set TMPDIR to another folder`;
   }
   const remove = () => rmSync(folder, { recursive: true, force: true });
   process.once('exit', remove);
@@ -57,15 +29,20 @@ async function inSnapshot<Result>(
     for await (const { bytes } of maintenance.snapshot({ signal })) yield bytes;
   }
   try {
-    await writeFile(`${folder}/db`, blobs());
+    const { revision } = await kv.range(Uint8Array.of(0), { countOnly: true, signal });
+    await saveDatabaseSnapshot(new NodeDisk(), `${folder}/db`, blobs());
     await using file = await openUsageFile(`${folder}/db`);
+    if (file.revision < revision) return 'the member that sent one is behind. Name only the leader in --endpoints';
     // A proxy with a namespace shows other keys than the snapshot has.
     const first = file.firstKey();
-    if (first === undefined) return undefined;
+    if (first === undefined) return 'all its keys are deleted, so it cannot be matched with this endpoint';
     const { kvs } = await kv.range(first.key, { revision: file.revision, keysOnly: true, signal });
-    return kvs[0]?.modRevision === first.modRevision ? read(file) : undefined;
+    return kvs[0]?.modRevision === first.modRevision
+      ? read(file)
+      : 'this endpoint shows other keys, as a proxy with a namespace does';
   } catch (error) {
-    if (isEtcdError(error) && !signal.aborted) return undefined;
+    if (isEtcdError(error) && error.code === 'permission-denied') return 'only a user with the role root can take one';
+    if (isEtcdError(error) && !signal.aborted) return `that has failed: ${error.message}`;
     throw error;
   } finally {
     process.off('exit', remove);

@@ -15,6 +15,8 @@ export interface IndexedFile extends Awaited<ReturnType<UsageCounters['openFile'
   readonly revision: number;
   /** Undefined if all keys are deleted. */
   firstKey(): Pick<KeyValue, 'key' | 'modRevision'> | undefined;
+  /** Those that exist, in order. */
+  keys(): Uint8Array[];
   /** Oldest first. */
   changes(key: Uint8Array): WatchEvent[];
 }
@@ -60,6 +62,14 @@ export async function openUsageFile(given: string): Promise<IndexedFile> {
         return first === undefined;
       });
       return first;
+    },
+    keys() {
+      const keys: Uint8Array[] = [];
+      index.visit(Uint8Array.of(0), undefined, (entry) => {
+        if (!entries.isDeleted(entry)) keys.push(Buffer.from(entries.key(entry)));
+        return true;
+      });
+      return keys;
     },
     changes(key) {
       const entry = index.find(key);

@@ -5,7 +5,6 @@ import { pastChanges } from '@quorate/ctl/extend';
 import { IndexBuilder } from '@quorate/mvcc-store/internal';
 import { KeyValue } from '@quorate/protocol';
 import { allAtOnce } from '@quorate/sharing';
-import { usageInSnapshot } from './in-snapshot.ts';
 import { usageOfIndex } from './usage-of-index.ts';
 
 /** The first attempt finds the revision of the last compaction. Each further compaction ends another one. */
@@ -22,8 +21,6 @@ export const scanUsage: UsageCounters['scan'] = async (client, request, ranges, 
   // Some versions of etcd tell their size only to administrators.
   const status = await client.maintenance.status({ signal }).catch(() => undefined);
   const { dbSize = 0, dbSizeInUse = 0, dbSizeQuota = 0 } = status ?? {};
-  const copied = await usageInSnapshot(client, request, signal);
-  if (copied) return { ...copied, dbSize, dbSizeInUse, dbSizeQuota };
   let compactRevision = 0;
   for (let attempt = 1; ; attempt++) {
     const builder = new IndexBuilder();

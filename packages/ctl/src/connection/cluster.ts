@@ -19,6 +19,9 @@ import { ShortCalls } from './short-calls.ts';
 /** The names of the calls after which something is gone. */
 const destructive = /Delete|Remove|Revoke|Compact|Disable|Downgrade/;
 
+/** Time for a page, in milliseconds: the default of `--command-timeout`. */
+const pageMsMax = 5_000;
+
 /**
  * A connection to the cluster that the flags describe. Its errors are {@link CtlError}s with the messages of etcd's
  * tools.
@@ -93,6 +96,13 @@ export class Cluster implements Disposable {
   async noAnswerHint(): Promise<string> {
     const { transport } = await this.#open();
     return noAnswerFrom(this.endpoints, await transport.endpoints.whyNotReady(undefined));
+  }
+
+  /** Fetches a page such as `/metrics` from whichever endpoint responds first. */
+  async page(path: string): Promise<string> {
+    const { fetchPage } = await import('./fetch-page.ts');
+    const signal = AbortSignal.any([this.#context.io.interrupted, AbortSignal.timeout(pageMsMax)]);
+    return Promise.any(this.endpoints.map((endpoint) => fetchPage(endpoint, path, this.#settings.tls, signal)));
   }
 
   /** Makes a read-only call. */

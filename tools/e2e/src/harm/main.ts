@@ -119,8 +119,10 @@ async function main(): Promise<boolean> {
     run(realEtcdProgram('etcdctl', '3.7'), atLeader, '--command-timeout=30m', ...words);
   const measure = async (name: string, work: () => Promise<unknown>) => {
     const harm = await probe(client, [leader, follower], work);
-    const { seconds, longestPutMs, lostLeases, hashes } = harm;
-    say(`${name}: ${seconds} s, longest put ${longestPutMs} ms, ${lostLeases} leases lost, ${hashes} hashes`);
+    const { seconds, longestPutMs, atSeconds, lostLeases, hashes } = harm;
+    say(
+      `${name}: ${seconds} s, longest put ${longestPutMs} ms at ${atSeconds} s, ${lostLeases} leases lost, ${hashes} hashes`,
+    );
     return harm;
   };
   await measure('nothing', () => wait(20_000));

@@ -6,6 +6,8 @@ import type { MemberProcess } from '../process/member-process.ts';
 export interface Harm {
   readonly seconds: number;
   readonly longestPutMs: number;
+  /** When that put was sent, in seconds after the work began. */
+  readonly atSeconds: number;
   readonly lostLeases: number;
   readonly hashes: number;
 }
@@ -34,14 +36,15 @@ export async function probe(
     // So that one of them is always about to be renewed.
     await wait((leases.ttlSeconds * 1000) / 3 / leases.count);
   }
-  let [longestPutMs, isDone] = [0, false];
+  let [longestPutMs, atSeconds, isDone] = [0, 0, false];
   const startMs = performance.now();
   const working = work().finally(() => (isDone = true));
   working.catch(() => {});
   for (; !isDone; await wait(putPauseMs)) {
     const sentMs = performance.now();
     await client.kv.put('probe', '', { timeoutMs: 600_000 }).catch(() => {});
-    longestPutMs = Math.max(longestPutMs, Math.round(performance.now() - sentMs));
+    const putMs = Math.round(performance.now() - sentMs);
+    if (putMs > longestPutMs) [longestPutMs, atSeconds] = [putMs, Math.round((sentMs - startMs) / 1000)];
   }
   await working;
   const seconds = Math.round((performance.now() - startMs) / 1000);
@@ -50,5 +53,5 @@ export async function probe(
   const left = await Promise.all(held.map(({ id }) => client.leases.timeToLive(id)));
   await Promise.allSettled(held.map((lease) => lease.revoke()));
   const lostLeases = left.filter(({ ttlSeconds }) => ttlSeconds < 0).length;
-  return { seconds, longestPutMs, lostLeases, hashes: (await hashesOf(members)) - before };
+  return { seconds, longestPutMs, atSeconds, lostLeases, hashes: (await hashesOf(members)) - before };
 }

@@ -1,16 +1,16 @@
 import { CompactedError, type EtcdClient, isEtcdError, type WatchEvent } from '@quorate/client';
-import { Event, type KeyValue, services } from '@quorate/protocol';
+import { Event, type KeyValue } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { explainError } from '../../connection/explain-error.ts';
 import { pastChanges } from '../../connection/past-changes.ts';
-import { badArguments, isUnimplemented } from '../../ctl-error.ts';
-import type { CtlIo } from '../../ctl-io.ts';
+import { badArguments } from '../../ctl-error.ts';
 import { messageJson } from '../../format/message-json.ts';
 import { field, keyValueFields, untyped } from '../../printing/message-answer.ts';
 import { type Answer, print } from '../../printing/print.ts';
 import type { OutputPart } from '../../printing/text-writer.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
+import { inSnapshotIfLarge } from '../usage/in-snapshot-if-large.ts';
 import type { UsageCounters } from '../usage/usage-counters.ts';
 import { eventOf } from '../watch/follow-watch.ts';
 
@@ -22,7 +22,7 @@ export async function history(context: CommandContext, loadCounters?: () => Prom
   if (flags.isGiven('restore')) return await (await import('./restore-version.ts')).restoreVersion(context, key);
   using cluster = await Cluster.connect(context);
   try {
-    const changes = await changesOf(io, cluster, key, loadCounters);
+    const changes = await changesOf(context, cluster, key, loadCounters);
     if (changes.length === 0) {
       const { missingKey } = await import('./missing-key.ts');
       io.stderr.write(`${await missingKey(context, cluster, key)}\n`);
@@ -39,19 +39,17 @@ export async function history(context: CommandContext, loadCounters?: () => Prom
 
 /** Everything that the server still knows: what was left at the last compaction, and all changes since. */
 async function changesOf(
-  io: CtlIo,
+  context: CommandContext,
   cluster: Cluster,
   key: string,
   loadCounters?: () => Promise<UsageCounters>,
 ): Promise<readonly WatchEvent[]> {
+  const { io } = context;
   // The server looks through all changes of all keys.
   using _ = new ElapsedTime(io.stderr, 'searching');
   const signal = io.interrupted;
   const client = await cluster.client();
-  const { Status } = services['quoratepb.Build'];
-  const isEtcd =
-    loadCounters && (await cluster.read(Status, Status.request.create()).then(() => false, isUnimplemented));
-  const copied = isEtcd && (await (await loadCounters()).changes?.(client, Buffer.from(key), signal));
+  const copied = await inSnapshotIfLarge(context, cluster, loadCounters, (file) => file.changes(Buffer.from(key)));
   if (copied) return copied;
   const { revision: latest } = await client.kv.range(key, { keysOnly: true, signal });
   try {

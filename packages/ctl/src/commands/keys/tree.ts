@@ -6,11 +6,13 @@ import { readAllowed } from '../../connection/read-allowed.ts';
 import { badArguments } from '../../ctl-error.ts';
 import { TextWriter } from '../../printing/text-writer.ts';
 import { visibleKey } from '../../text/visible-key.ts';
+import { inSnapshotIfLarge } from '../usage/in-snapshot-if-large.ts';
+import type { UsageCounters } from '../usage/usage-counters.ts';
 import { keyTree, treeLines } from './key-tree.ts';
 import { missingKey } from './missing-key.ts';
 
 /** `tree [prefix]` */
-export async function tree(context: CommandContext): Promise<void> {
+export async function tree(context: CommandContext, loadCounters?: () => Promise<UsageCounters>): Promise<void> {
   const { args, flags, io } = context;
   const [given = ''] = args;
   if (args.length > 1) throw badArguments('tree takes one prefix');
@@ -18,9 +20,17 @@ export async function tree(context: CommandContext): Promise<void> {
   if (separator === '') throw badArguments('--separator must not be empty');
   using cluster = await Cluster.connect(context);
   const { Range } = services['etcdserverpb.KV'];
-  const read = (range: KeyRange) => cluster.read(Range, RangeRequest.create({ ...range, keysOnly: true }));
-  const answers = await readAllowed(context, cluster, prefix(Buffer.from(given)), read);
-  const found = answers.flatMap(({ kvs }) => kvs.map(({ key }) => Buffer.from(key)));
+  const wanted = prefix(Buffer.from(given));
+  const read = async (range: KeyRange) => {
+    if (given === '' && range === wanted) {
+      // This fails for users who may read only some prefixes, which need no snapshot.
+      await cluster.read(Range, RangeRequest.create({ key: Uint8Array.of(0), countOnly: true }));
+      const copied = await inSnapshotIfLarge(context, cluster, loadCounters, (file) => file.keys());
+      if (copied) return copied;
+    }
+    return (await cluster.read(Range, RangeRequest.create({ ...range, keysOnly: true }))).kvs.map(({ key }) => key);
+  };
+  const found = (await readAllowed(context, cluster, wanted, read)).flat().map((key) => Buffer.from(key));
   if (found.length === 0) io.stderr.write(`${await missingKey(context, cluster, given, true)}\n`);
   // The name of a folder means only what is in it.
   const folder = given === '' || given.endsWith(separator) ? given : given + separator;

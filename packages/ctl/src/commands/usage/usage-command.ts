@@ -1,6 +1,12 @@
-import { intFlag, stringFlag } from '../../arguments/flag-spec.ts';
+import { boolFlag, intFlag, stringFlag } from '../../arguments/flag-spec.ts';
 import type { CommandSpec } from '../../command-spec.ts';
 import type { UsageCounters } from './usage-counters.ts';
+
+/** For the commands that read all of etcd's keys or history. */
+export const forceFlag = boolFlag(
+  'force',
+  'If no snapshot can be taken, read an etcd of more than 64 MiB directly, although that stalls its writes',
+);
 
 export function usageCommand(loadCounters: () => Promise<UsageCounters>): CommandSpec {
   return {
@@ -10,7 +16,7 @@ export function usageCommand(loadCounters: () => Promise<UsageCounters>): Comman
     long: [
       'Shows which prefixes and keys take up the space in the database, with their history, largest first.',
       'The prefixes with the most keys are shown too, however small they are.',
-      'etcd does not count this itself, so all its keys and their history are read. For a large one, use a snapshot:',
+      'etcd does not count this itself, so all its keys and their history are read, beyond 64 MiB in a temporary snapshot.',
       '',
       '$ usage',
       '$ usage /registry/pods/',
@@ -18,6 +24,7 @@ export function usageCommand(loadCounters: () => Promise<UsageCounters>): Comman
     ].join('\n'),
     flags: [
       stringFlag('file', '', 'Count in this snapshot, or in a data directory that is not in use, instead of a cluster'),
+      forceFlag,
       intFlag('limit', 10, 'Show this many prefixes and keys, at most 100'),
       stringFlag('separator', '/', 'The character that separates the levels in a key'),
     ],

@@ -19,9 +19,22 @@ export interface UsageCounters {
     signal: AbortSignal,
   ): Promise<UsageResponse>;
   /**
-   * Reads a key's history without making a large etcd's writes wait. Resolves with undefined if a watch has to do.
+   * Reads a temporary snapshot of a cluster. Resolves with the reason instead, if it gets none that it can use.
    *
    * @internal
    */
-  changes?(client: EtcdClient, key: Uint8Array, signal: AbortSignal): Promise<readonly WatchEvent[] | undefined>;
+  inSnapshot?<Result extends object>(
+    client: EtcdClient,
+    signal: AbortSignal,
+    read: (file: SnapshotFile) => Result,
+  ): Promise<Result | string>;
+}
+
+/** @internal */
+export interface SnapshotFile {
+  usage(request: UsageRequest): UsageResponse;
+  /** Those that exist, in order. */
+  keys(): Uint8Array[];
+  /** Oldest first. */
+  changes(key: Uint8Array): WatchEvent[];
 }

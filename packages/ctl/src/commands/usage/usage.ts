@@ -10,8 +10,9 @@ import { readAllowed } from '../../connection/read-allowed.ts';
 import { badArguments, isUnimplemented } from '../../ctl-error.ts';
 import { outputFormat, print } from '../../printing/print.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
+import { inSnapshotIfLarge } from './in-snapshot-if-large.ts';
 import { usageAnswer } from './usage-answer.ts';
-import type { UsageCounters } from './usage-counters.ts';
+import type { SnapshotFile, UsageCounters } from './usage-counters.ts';
 
 const limitMax = 100;
 
@@ -25,7 +26,9 @@ export async function usage(context: CommandContext, loadCounters: () => Promise
   using cluster = await Cluster.connect(context);
   const response = await cluster.read(services['quoratepb.Usage'].Status, request).catch(async (error) => {
     if (!isUnimplemented(error)) throw error;
-    return await scan(context, cluster, request, await loadCounters());
+    return await scan(context, cluster, request, await loadCounters()).catch((failure) => {
+      throw explainError(failure, context);
+    });
   });
   await show(context, response, async (key) => {
     const { kvs } = await cluster.read(Range, RangeRequest.create({ key, serializable: true }));
@@ -61,6 +64,14 @@ async function scan(
   counters: UsageCounters,
 ): Promise<UsageResponse> {
   const { io } = context;
+  using _ = new ElapsedTime(io.stderr, 'reading all keys and their history');
+  const count = (file: SnapshotFile) => file.usage(request);
+  const copied = await inSnapshotIfLarge(context, cluster, async () => counters, count);
+  if (copied) {
+    const { Status } = services['etcdserverpb.Maintenance'];
+    const { dbSize, dbSizeInUse, dbSizeQuota } = await cluster.read(Status, Status.request.create());
+    return { ...copied, dbSize, dbSizeInUse, dbSizeQuota };
+  }
   const wanted = prefix(request.prefix);
   const probe = async (range: KeyRange) => {
     await cluster.read(Range, RangeRequest.create({ ...range, countOnly: true }));
@@ -69,13 +80,8 @@ async function scan(
   // The sentence about permissions comes with the result.
   const quiet = { ...context, io: { ...io, stderr: { ...io.stderr, write: () => true } } };
   const ranges = await readAllowed(quiet, cluster, wanted, probe);
-  using _ = new ElapsedTime(io.stderr, 'reading all keys and their history');
-  try {
-    const response = await counters.scan(await cluster.client(), request, ranges, io.interrupted);
-    return { ...response, isPartial: ranges[0] !== wanted };
-  } catch (error) {
-    throw explainError(error, context);
-  }
+  const response = await counters.scan(await cluster.client(), request, ranges, io.interrupted);
+  return { ...response, isPartial: ranges[0] !== wanted };
 }
 
 async function show(
