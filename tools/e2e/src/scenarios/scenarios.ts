@@ -24,12 +24,9 @@ const deployed = [chart, kubeadm].flatMap((setup) =>
     .map((each) => ({ ...each, name: `${each.name}, ${setup.label}`, setup, isVariation: true })),
 );
 
-/** This one goes on with a new cluster on an empty disk, which has no version to hold. */
-const foundsAnew = /^a member that an earlier release kept with --force-new-cluster/;
-
 /** Everybody who comes from etcd 3.5 recovers with its version held. */
 const whileHeld = [...recovery, ...olderCopies, ...options]
-  .filter(({ name }) => !foundsAnew.test(name))
+  .filter(({ foundsAnew }) => !foundsAnew)
   .map((each) => {
     const setup = held(each.setup);
     return { ...each, name: `${each.name}, ${setup.label}`, setup, isVariation: true };

@@ -11,6 +11,8 @@ export interface Scenario {
   readonly setup?: Setup;
   /** Whether it repeats another with a change. Tests run it only with `QUORATE_CASES=many`. */
   readonly isVariation?: boolean;
+  /** Whether it goes on with a new cluster on an empty disk. That has no version to hold, so no variation holds one. */
+  readonly foundsAnew?: boolean;
   /** A shell command that fails on machines which lack something for it. It is left out there. */
   readonly needs?: string;
   /** Whether it is about something that etcd lacks, and so does not run there. */

@@ -250,6 +250,7 @@ export const options: readonly Scenario[] = [
   },
   {
     name: 'a member that an earlier release kept with --force-new-cluster goes on while a former peer calls',
+    foundsAnew: true,
     async run(world) {
       const [first, other] = [await world.single(), await world.member()];
       await add(world, first, other);
