@@ -31,6 +31,12 @@ export interface HttpPeerTransportOptions {
   readonly writeTimeoutMs?: number;
   /** For fault tests: `raftDropHeartbeat`. */
   readonly failpoints?: Failpoints;
+  /**
+   * What the log advises about a member whose etcd is older than `wanted`.
+   *
+   * @internal
+   */
+  readonly adviceForOutdated?: (version: string, wanted: string) => string;
   /** @deprecated Read the histograms of `counters()`. */
   readonly observer?: PeerObserver;
 }
@@ -212,7 +218,7 @@ export class HttpPeerTransport {
     this.#options.logger.warn('a member runs an etcd that applies some writes which this member refuses', {
       'remote-peer-id': hexId(id),
       'remote-peer-version': outdated.version,
-      advice: `upgrade it to ${outdated.wanted} or later, or let clients use only Quorate members`,
+      advice: this.#options.adviceForOutdated?.(outdated.version, outdated.wanted),
     });
   }
 

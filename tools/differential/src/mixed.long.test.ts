@@ -120,6 +120,7 @@ for (const release of ['3.5', '3.6', '3.7'] as const) {
     it('and ours warn once if that etcd is outdated', async () => {
       const warnings = cluster.quorate.log.parsed().filter(({ msg }) => msg.startsWith('a member runs an etcd that'));
       expect(warnings).toHaveLength(hasGaps(await cluster.etcdVersion()) ? 1 : 0);
+      for (const { advice } of warnings) expect(advice).toMatch(/upgrade it from etcd [\d.]+ to [\d.]+ or a later/);
     });
 
     it.each(seeds)(`after ${writes} random writes with authentication and NOSPACE, from seed %i`, async (seed) => {

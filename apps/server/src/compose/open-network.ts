@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { lookUpHost } from '@quorate/discovery/internal';
 import { announcedEntryKinds, type Member, type MemberState } from '@quorate/member';
 import type { Network, Services } from '@quorate/member/internal';
@@ -99,6 +100,8 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
         readTimeoutMs: config.raftReadTimeoutMs,
         writeTimeoutMs: config.raftWriteTimeoutMs,
         logger: log.named('peer/transport.ts'),
+        adviceForOutdated: (version, wanted) =>
+          adviceOf({ key: 'etcd-outdated/mixed', members: 'it', version, wanted }),
         ...(failpoints ? { failpoints } : {}),
       });
       return tracing?.transport(transport) ?? transport;

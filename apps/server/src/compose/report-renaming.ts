@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { ClusterMember } from '@quorate/member';
 import type { Logger } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
@@ -38,6 +39,6 @@ export function reportRestoredPeerUrl(
   const urls = urlTexts(advertised);
   if (stored?.peerUrls.join() !== restoredPeerUrl || urls.includes(restoredPeerUrl)) return;
   logger.warn(`the cluster knows this member by the default peer URL, ${restoredPeerUrl}`, {
-    'what-to-do': `before you add a member, run "etcdctl member update ${hexId(stored.id)} --peer-urls=${urls.join()}"`,
+    'what-to-do': adviceOf({ key: 'peer-urls-differ/restored', id: hexId(stored.id), urls: urls.join() }),
   });
 }

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { MemberEnd } from '@quorate/member';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { errorFields } from './guard-process.ts';
@@ -9,8 +10,7 @@ import { failedStatus } from './run-program.ts';
 export function endProcess(end: MemberEnd, log: RootLogger): never {
   if (end.kind === 'removed') {
     log.named('process/end-process.ts').warn('the member has been permanently removed from the cluster; stopping', {
-      'what-to-do':
-        'to let it join again, run "member add", then start it with an empty data directory and --initial-cluster-state=existing',
+      'what-to-do': adviceOf('member-down/removed'),
     });
     process.exit(0);
   }

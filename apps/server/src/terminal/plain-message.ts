@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { LogFields } from '@quorate/ports';
 import type { LogEntry } from '../logging/log-line.ts';
 
@@ -16,8 +17,7 @@ const omitted = () => undefined;
 
 const otherCluster: PlainMessage = {
   text: 'A member at one of the peer addresses belongs to another cluster, so the two cannot communicate.',
-  advice:
-    'Give all members the same --initial-cluster and --initial-cluster-token. If this one has data from an earlier cluster, start it with an empty --data-dir.',
+  advice: adviceOf('two-clusters/mismatch'),
 };
 
 function otherClusterOrNothing({ error }: LogFields): PlainMessage | undefined {
@@ -65,13 +65,13 @@ const known: Readonly<
   }),
   'the member has been permanently removed from the cluster; stopping': () => ({
     text: 'This member was removed from the cluster and is stopping.',
-    advice: 'To let it join again, add it (etcdctl member add) and start it with an empty --data-dir.',
+    advice: adviceOf('member-down/removed'),
   }),
 };
 
 const diskFull: PlainMessage = {
   text: 'The disk of this member is full, so it stops.',
-  advice: 'Free up space, then start it again. It still has everything that it acknowledged.',
+  advice: adviceOf('disk-full/stopped'),
 };
 
 /**

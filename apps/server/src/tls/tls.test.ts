@@ -214,7 +214,9 @@ describe('a listener with certificates', () => {
       (tls: Partial<TransportSecurity>, more = {}) =>
       () =>
         clientListenerTls(configOf(tls, more), silentLogger);
-    expect(attempt({ ...one, keyFile: two.keyFile })).toThrow(`cannot use ${one.certFile}, ${two.keyFile}`);
+    expect(attempt({ ...one, keyFile: two.keyFile })).toThrow(
+      `cannot use ${one.certFile}, ${two.keyFile}: tls: private key does not match public key`,
+    );
     expect(attempt({ ...one, keyFile: '' })).toThrow('KeyFile and CertFile must both be present');
     expect(attempt({ ...one, certFile: '/nowhere.pem' })).toThrow('open /nowhere.pem: no such file or directory');
     expect(attempt({ ...one, crlFile: write('crl', 'nonsense') })).toThrow('is not a certificate revocation list');

@@ -1,9 +1,7 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { Clock, Logger } from '@quorate/ports';
 import { exponentialBackoffMs } from '@quorate/protocol/internal';
 import { BackupError } from '../backup-error.ts';
-
-const keyAdvice =
-  'name the key file that these backups were made with (--backup-key-file, or --key-file of backup run); a new key needs a new folder or prefix';
 
 export interface JobOptions {
   /** What it does, for the log. */
@@ -71,7 +69,8 @@ export class Job {
       if (this.#isStopped) return;
       this.failures++;
       const problem = error instanceof Error ? error.message : String(error);
-      const advice = error instanceof BackupError && error.code === 'key' ? { 'what-to-do': keyAdvice } : {};
+      const advice =
+        error instanceof BackupError && error.code === 'key' ? { 'what-to-do': adviceOf('backup-failing/key') } : {};
       if (problem !== this.problem) logger.warn('a backup failed and will be retried', { ...fields, error, ...advice });
       this.problem = problem;
       this.consecutiveFailures++;

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { DiskError, parentOf } from '@quorate/ports';
 import { readFile, writeDurably } from '@quorate/snapshot';
 import { BackupError } from '../backup-error.ts';
@@ -46,7 +47,7 @@ export class KnownTarget {
       this.#warnAtMs = Number.POSITIVE_INFINITY;
       logger.warn('this member sees no backups of its cluster', {
         'backup-to': target.url,
-        'what-to-do': 'give all members the same backup target, which all of them can reach',
+        'what-to-do': adviceOf('backup-failing/unshared'),
       });
     }
     if (nowMs < this.#askAtMs) return;

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { findOwnTimeline } from '../ancestry/own-timeline.ts';
 import { newestKnown, readOutlines, segmentCountOf } from '../catalog/catalog.ts';
 import { headName, isFormat1 } from '../catalog/names.ts';
@@ -141,7 +142,7 @@ export class SavedPoint {
     if (isLate && !this.#isLate) {
       logger.warn('the leader has not backed up the last few minutes', {
         'backup-to': target.url,
-        'what-to-do': "read the leader's log, and check that it has --backup-to with the same target",
+        'what-to-do': adviceOf('backup-failing/leader'),
       });
     }
     this.#isLate = isLate;

@@ -17,11 +17,11 @@ export function checkKeyPair(given: SecureContextOptions & Record<'cert' | 'key'
   if (options.maxVersion === 'TLSv1.2' && kind.startsWith('ml-dsa')) {
     throw new Error('tls: ML-DSA needs TLS 1.3; raise --tls-max-version');
   }
-  createSecureContext(options);
-  // OpenSSL compares only keys of the same type.
+  // This comes first, because OpenSSL compares only keys of the same type, and its message is a code.
   if (!certificate.checkPrivateKey(createPrivateKey(options.key))) {
     throw new Error('tls: private key does not match public key');
   }
+  createSecureContext(options);
 }
 
 function kindOfKey(certificate: X509Certificate): string {

@@ -7,6 +7,11 @@ export const ofBackups = {
     evidence: 'Changes, base backups or expiry do not reach the target.',
     consequence: 'A restore would lack the latest writes. Backups catch up afterwards.',
     advice: "Check that the backup target can be reached and has space. The members' logs name the cause.",
+    cases: {
+      key: 'Name the key file that these backups were made with (--backup-key-file, or --key-file of backup run). A new key needs a new folder or prefix.',
+      unshared: 'Give all members the same backup target, which all of them can reach.',
+      leader: "Read the leader's log, and check that it has --backup-to with the same target.",
+    },
     alerts: [
       {
         name: 'QuorateBackupBehind',

@@ -11,10 +11,12 @@ const outdatedEtcd = [5, 6, 7]
 
 /** The steps while no majority says which data is right. */
 const undecided =
-  'Start the members that are missing, and delete no data. If all run, compare them with `etcdctl endpoint hashkv --cluster`, which stalls an etcd member while it reads all its keys. Then restore the cluster from the snapshot of a member that you trust.';
+  'Start the members that are missing, and delete no data. If all run, compare them with `etcdctl endpoint hashkv --cluster`, for which an etcd member stops serving, for seconds with gigabytes of data, and may let leases expire. Then restore the cluster from the snapshot of a member that you trust.';
 
 const outvoted =
   'Restart it with --auto-replace, and it takes the data of the majority. If it has that flag, its log says why it waits.';
+
+const allowMore = <File extends string>(file: File) => `Check its disk, then delete ${file} to allow more.` as const;
 
 const disputedVotes = 'They count quorums differently, so writes can be lost. Do not migrate or upgrade further.';
 
@@ -28,8 +30,8 @@ export const ofData = {
       repairing: 'If it does not repair itself within minutes, its log says why.',
       outvoted: outvoted,
       either: `If a majority has other keys, it waits for you. ${outvoted} If it does not repair itself from other damage within minutes, its log says why.`,
-      exhausted:
-        'It will not try again. Check its disk, then delete member/repairs in its data directory to allow more.',
+      exhausted: `It will not try again. ${allowMore('member/repairs in its data directory')}`,
+      'no-more-repairs': allowMore('{file}'),
       alone: 'It may not survive a restart. Restore it from a backup.',
       'no-donor': 'Leave it running. If no member has intact data, restore with `{command}`.',
     },
@@ -68,6 +70,9 @@ export const ofData = {
       undecided: undecided,
       'beside-etcd': 'Switch no more members, and delete no data.',
       state: 'Their logs say who differs from whom. Replace the member that differs from the others.',
+      compare: 'Compare the members with `quoratectl doctor`.',
+      'after-repair': 'After the repair, compare the members with `quoratectl doctor`.',
+      'two-quorums': 'The cluster may have had two quorums. Compare the members with `quoratectl doctor`.',
       'peer-urls': 'Set its peer URLs again, to those at which it listens.',
       unlisted: `${disputedVotes} It is running, so keep it. Replace the members that lack it, one at a time.`,
       ghost: `${disputedVotes} Remove it if no such member runs. Otherwise replace the members that lack it, one at a time.`,

@@ -20,6 +20,10 @@ export const ofQuorum = {
         'Check the advertised client URLs and their certificates. After a start, a member serves only once it has a leader.',
       unreachable: 'Check the client URLs that the members advertise, and the network.',
       learner: 'Start it again, or remove it.',
+      'without-data':
+        'Mount its disk if that is missing, and start the others. Only if a majority has lost its data for good, restore a backup, or use --force-new-cluster on an intact member, which loses the writes that it lacks.',
+      removed:
+        'To let it join again, run `member add`, then start it with an empty data directory and --initial-cluster-state=existing.',
       replaced: 'Give it its usual flags and an empty data directory.',
       marker: 'If it runs, its log says why it waits, such as for a marker file of --auto-replace.',
       unwanted: 'Remove it, if it is not wanted.',
@@ -193,6 +197,7 @@ export const ofQuorum = {
     advice: 'Correct its --initial-advertise-peer-urls, or run `member update`.',
     cases: {
       update: 'If those are right, correct its --initial-advertise-peer-urls. Otherwise update the member.',
+      restored: 'Before you add a member, run `etcdctl member update {id} --peer-urls={urls}`.',
       'no-leader':
         'If those are right, correct its --initial-advertise-peer-urls. If the addresses have changed, restart every member once with --update-peer-urls, and all new URLs in --initial-cluster.',
     },
@@ -217,6 +222,8 @@ export const ofQuorum = {
         'Check the endpoints, and whether a member was started with an empty data directory. Either side may be the wrong one: compare their sizes and revisions before you delete anything.',
       founder:
         'What was written to {member} since is not in the first cluster. Compare the two, and delete no data. To keep the first, stop {member}, move its data directory aside, run `quoratectl member replace {id}` against the others, and start it with all members in --initial-cluster. To keep its data instead, stop the others, and start {member} once with --force-new-cluster.',
+      mismatch:
+        'Give all members the same --initial-cluster and --initial-cluster-token. If this one has data from an earlier cluster, move that aside, and start it with an empty --data-dir.',
       called:
         'This may be a second cluster, founded on an empty disk or an old copy. Run `quoratectl doctor` with the endpoints of both sides, and delete no data. If the callers are left over from an earlier cluster, stop them.',
     },

@@ -12,6 +12,7 @@ export const ofResources = {
     consequence:
       'On a full disk, a member exits. It needs the copy to defragment, and to catch up after a long absence.',
     advice: 'Delete other files on that disk, or enlarge it.',
+    cases: { stopped: 'Free up space, then start it again. It still has everything that it acknowledged.' },
     alerts: [
       {
         name: 'QuorateDiskFull',

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { Disk } from '@quorate/ports';
 import { ConfChange, ConfChangeType, ConfState, EntryType, hexId } from '@quorate/protocol';
 import { loadNewestSnapFile } from '@quorate/snapshot';
@@ -38,7 +39,7 @@ export async function bootMembers(
   if (demotedIds.length > 0) {
     logger.error('an earlier release has run with voters as learners; promoting them again', {
       'member-ids': demotedIds.map(hexId),
-      'what-to-do': 'the cluster may have had two quorums: compare the members with `quoratectl doctor`',
+      'what-to-do': adviceOf('members-differ/two-quorums'),
     });
   }
   // The others may still commit without this member. If it counted itself, it could form a quorum beside them.

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { assert, pause } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import type { ClusterMember } from '@quorate/snapshot';
@@ -26,10 +27,6 @@ const quorumTimeoutMs = 8000;
 
 /** How many sets of damaged files a directory takes. A disk that damages more should be replaced itself. */
 const setAsideMax = 3;
-
-const noQuorumAdvice =
-  'mount its disk if that is missing, and start the others; only if a majority has lost its data for good, restore a ' +
-  'backup, or use --force-new-cluster on an intact member, which loses the writes that it lacks';
 
 type Options = RecoveryOptions & MemberDirectory & { readonly joiner: Joiner };
 
@@ -135,7 +132,10 @@ export class Rejoin {
     const [{ clock, joiner }, reason] = [this.#options, this.explain(found, why)];
     if (reason !== this.#told.reason || clock.monotonicMs() - this.#told.atMs >= reminderMs) {
       this.#told = { reason, atMs: clock.monotonicMs() };
-      const advice = this.#report.view && this.#report.peers !== 'added' ? {} : { 'what-to-do': noQuorumAdvice };
+      const advice =
+        this.#report.view && this.#report.peers !== 'added'
+          ? {}
+          : { 'what-to-do': adviceOf('member-down/without-data') };
       joiner.logger.warn('this member has no usable data, and waits', { reason, error: found.problem, ...advice });
     }
     await this.rest();

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { Logger } from '@quorate/ports';
 import { judge, type MemberHash } from '../../state/hash-comparison.ts';
 
@@ -66,7 +67,7 @@ async function compare(donors: readonly Donor[], voters: number, hashOf: HashOf,
       logger.warn('cannot compare the keys of all other members before fetching a database', {
         reason: 'they were compacted in between, or stopped responding',
         'compared-peer-urls': responses.flatMap(({ donor }) => donor.peerUrls),
-        'what-to-do': 'after the repair, compare the members with `quoratectl doctor`',
+        'what-to-do': adviceOf('members-differ/after-repair'),
       });
     }
     return chosen;

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { Database, type OpeningScan, type ReadTransaction } from '@quorate/bbolt';
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { assert, type Disk, pause } from '@quorate/ports';
 import { ConfChange, EntryType, KeyValue } from '@quorate/protocol';
 import { repairsMaxDefault } from '@quorate/protocol/internal';
@@ -57,8 +58,8 @@ export async function fetchDatabase(known: readonly Donor[], options: FetchOptio
   const request = { memberId: log.memberId, clusterId: log.clusterId, fingerprint: startingFingerprint(log), indexMin };
   const repairs = await recovery.countRepairs();
   if (repairs >= (repair.repairsMax ?? repairsMaxDefault)) {
-    const advice = `check the disk, then delete ${recovery.repairsPath} to allow more`;
-    throw new Error(`it was repaired ${repairs} times within 24 hours: ${advice}`);
+    const advice = adviceOf({ key: 'database-damaged/no-more-repairs', file: recovery.repairsPath });
+    throw new Error(`it was repaired ${repairs} times within 24 hours. ${advice}`);
   }
   const hashOf = repair.hashOf?.bind(repair);
   if (peers.length > 0) await makeRoom(options);

@@ -1,3 +1,4 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { Periodic } from '@quorate/ports';
 import {
   ClusterVersionSetRequest,
@@ -198,8 +199,7 @@ export class ClusterVersion {
     if (clusterVersion === newestVersion) {
       logger.warn('the held cluster version is the newest one, so an older etcd cannot start on this data', fields);
     } else {
-      const advice = 'to give up the way back to that etcd, restart every member with hold-cluster-version=false';
-      logger.info('holding the cluster version', { ...fields, 'what-to-do': advice });
+      logger.info('holding the cluster version', { ...fields, 'what-to-do': adviceOf('hint/give-up-way-back') });
     }
   }
 

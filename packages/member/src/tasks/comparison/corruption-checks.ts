@@ -203,7 +203,7 @@ export class CorruptionChecks {
       } else if (attempts === initialAttemptsMax) {
         this.#options.logger.warn('initial corruption check gave up; no other member could be compared', {
           errors: compared.errors,
-          'what-to-do': 'compare the members with `quoratectl doctor`',
+          'what-to-do': adviceOf('members-differ/compare'),
         });
       }
     });

@@ -62,7 +62,7 @@ export class StateComparison {
         'remote-peer-id': hexId(id),
         here: own[part],
         there: theirs[part],
-        'what-to-do': part === 'members' ? 'run `quoratectl doctor`' : adviceOf('members-differ/state'),
+        'what-to-do': adviceOf(part === 'members' ? 'members-differ/compare' : 'members-differ/state'),
       });
     }
   }
