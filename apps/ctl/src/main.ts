@@ -1,6 +1,4 @@
 #!/usr/bin/env node
-// Node.js 20 has no `enableCompileCache`. Importing it by name would fail before the message below is printed.
-import nodeModule from 'node:module';
 import { join } from 'node:path';
 
 // The versions of `engines` in package.json: the first with Zstandard.
@@ -13,6 +11,6 @@ if (major < 22 || (major === 22 && minor < 15) || (major === 23 && minor < 8)) {
   // Startup is most of a short command's run time, so keep the compiled code. By default, Node.js puts it into the
   // shared temporary directory, where another user could plant code for this one to run.
   const { HOME: home, XDG_CACHE_HOME: cacheHome = home && join(home, '.cache') } = process.env;
-  if (cacheHome) nodeModule.enableCompileCache(join(cacheHome, 'quorate', 'compiled'));
+  if (cacheHome) process.getBuiltinModule('node:module').enableCompileCache(join(cacheHome, 'quorate', 'compiled'));
   void import('./start.ts').then(({ start }) => start());
 }

@@ -1,4 +1,3 @@
-import { randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { connect, isIP } from 'node:net';
 import {
@@ -48,7 +47,8 @@ async function roundTrip<T extends RecordType>(
   const { promise, resolve } = Promise.withResolvers<Reply<RecordData[T]> | Repeat>();
   const fail = (reason: string) => resolve({ kind: 'failed', reason });
   const giveUp = () => fail('i/o timeout');
-  const id = randomInt(0x1_0000);
+  // The global object loads `node:crypto` only now, which would be a tenth of a short command's time.
+  const [id = 0] = crypto.getRandomValues(new Uint16Array(1));
   const [, host = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(server) ?? [];
   const close = (usesTcp ? sendOverTcp : sendOverUdp)(encodeQuery(id, question, hasExtensions), {
     host,
