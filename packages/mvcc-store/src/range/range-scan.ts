@@ -278,14 +278,15 @@ export function readVersion(
   if (entries.main(entry) <= revision) {
     if (entries.isDeleted(entry)) return undefined;
     if (withValue) return state.readLatest(entry, isTransient);
-    return encodeKeyOnly(entries.key(entry), entries.created(entry), entries.main(entry), entries.version(entry));
+    const [created, version] = [entries.created(entry), entries.version(entry)];
+    return encodeKeyOnly(entries.keyView(entry), created, entries.main(entry), version, isTransient);
   }
   const position = entries.positionAt(entry, revision);
   if (position < 0 || entries.isTombstoneAt(entry, position)) return undefined;
   const kv = state.readAt(entry, position, isTransient);
   if (withValue) return kv;
   const { createRevision, modRevision, version } = KeyValue.decode(kv);
-  return encodeKeyOnly(entries.key(entry), createRevision, modRevision, version);
+  return encodeKeyOnly(entries.keyView(entry), createRevision, modRevision, version, isTransient);
 }
 
 /** @throws StoreError `invalid-sort-option` for an order or a target that etcd does not know */

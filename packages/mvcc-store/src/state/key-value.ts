@@ -1,5 +1,6 @@
 import { emptyBytes, KeyValue } from '@quorate/protocol';
 import { slabAllocator } from '@quorate/protocol/internal';
+import { allocateAnswer } from '../result/allocate-answer.ts';
 
 /** Reused for every encoding, to avoid allocations. */
 const scratch: KeyValue = KeyValue.create();
@@ -10,6 +11,16 @@ export interface Allocator {
 }
 
 const ownMemory: Allocator = { allocate: (length) => new Uint8Array(length) };
+
+const responseMemory: Allocator = { allocate: allocateAnswer };
+
+let transient = new Uint8Array(0);
+const transientMemory: Allocator = {
+  allocate(length) {
+    if (length > transient.length) transient = new Uint8Array(Math.max(2 * length, 1024));
+    return transient.subarray(0, length);
+  },
+};
 
 /**
  * Memory for records that nobody needs after the next commit. Sharing a buffer makes them much cheaper: a request can
@@ -40,14 +51,16 @@ export function encodeVersion(
   return bytes;
 }
 
-/** A KeyValue as `keys_only` shows it: no value, no lease. */
+/** A KeyValue as `keys_only` shows it: no value, no lease. If `isTransient`, it is valid only until the next call. */
 export function encodeKeyOnly(
   key: Uint8Array,
   createRevision: number,
   modRevision: number,
   version: number,
+  isTransient: boolean,
 ): Uint8Array {
-  return encodeVersion(ownMemory, key, createRevision, modRevision, version, emptyBytes, 0n);
+  const memory = isTransient ? transientMemory : responseMemory;
+  return encodeVersion(memory, key, createRevision, modRevision, version, emptyBytes, 0n);
 }
 
 /** The database's record of a deletion, which holds only the key. */

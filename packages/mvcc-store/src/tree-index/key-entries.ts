@@ -122,10 +122,13 @@ export class KeyEntries {
 
   /** A copy of the key's bytes. */
   key(entry: number): Uint8Array {
-    const { bytes, words } = this.#chunks[entry >>> 12] as Chunk;
-    const at = (entry & 0xfff) * 4;
-    const start = (at + keyWord) * 4;
-    return bytes.slice(start, start + (words[at + keyBytesWord] as number));
+    return this.keyView(entry).slice();
+  }
+
+  /** The key's bytes, until the entry is freed. A copy of more than 64 bytes costs ten times as much. */
+  keyView(entry: number): Uint8Array {
+    const start = this.keyStart(entry);
+    return this.keyMemory(entry).subarray(start, start + this.keyBytes(entry));
   }
 
   /** The memory that holds the key, from {@link keyStart} on. It is valid until the entry is freed. */

@@ -49,7 +49,7 @@ function bytesOf({ index, revision }: StoreState, { key, rangeEnd }: DeleteRange
   if (keys <= sampledKeys) return 0;
   let [sampled, keyBytes] = [0, 0];
   index.visit(key, end, (entry) => {
-    keyBytes += index.entries.key(entry).length;
+    keyBytes += index.entries.keyBytes(entry);
     return ++sampled < sampledKeys;
   });
   return keys * (bytesPerKey + (bytesPerKeyByte * keyBytes) / sampled);

@@ -58,11 +58,11 @@ class Deletion implements Change {
   }
 
   get key(): string {
-    return keyText(this.#entries.key(this.#entry));
+    return keyText(this.#entries.keyView(this.#entry));
   }
 
   get kv(): Uint8Array {
-    return encodeDeleted(this.#entries.key(this.#entry), this.#entries.main(this.#entry));
+    return encodeDeleted(this.#entries.keyView(this.#entry), this.#entries.main(this.#entry));
   }
 }
 
@@ -148,16 +148,14 @@ export class Writing {
     const { index } = this.#state;
     const main = this.revision;
     const sub = this.changes.length;
-    const bytes = index.entries.key(entry);
-    const key = keyText(bytes);
+    const bytes = index.entries.keyView(entry);
     const before = this.#before(entry);
     this.#store(tombstoneKey(main, sub), encodeTombstone(bytes));
     this.#state.values.release(index.entries.valueAt(entry));
     index.delete(entry, main, sub);
     index.meters?.addLatest(entry);
     this.changes.push(new Deletion(index.entries, entry, before));
-    const lease = this.#leases.leaseOf(key);
-    if (lease !== 0n) this.#leases.detach(lease, key);
+    if (this.#leases.hasKeys) this.#moveToLease(keyText(bytes), 0n);
   }
 
   /** The key's version before this revision, if it is in memory. */
