@@ -1,5 +1,5 @@
 import type { Backend, LeaseKeeper } from '@quorate/mvcc-store';
-import { type Clock, exponentialBounds, type Failpoints, Histogram, knob } from '@quorate/ports';
+import { type Clock, exponentialBounds, type Failpoints, Histogram, knob, mark } from '@quorate/ports';
 import { fieldTag, LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { type Account, allAtOnce, Sharing, type Slices } from '@quorate/sharing';
 import { LeaseError } from '../lease-error.ts';
@@ -151,6 +151,7 @@ export class Lessor implements LeaseKeeper {
     if (!this.isPrimary) throw new LeaseError('not-primary');
     const lease = this.#require(id);
     if (this.#isExpired(lease)) {
+      mark('a renewal waits for a revocation');
       const revocation = this.#revocations.get(lease) ?? Promise.withResolvers();
       this.#revocations.set(lease, revocation);
       throw new LeaseError((await revocation.promise) ? 'lease-not-found' : 'not-primary');

@@ -1,5 +1,5 @@
 import type { Database, FetchOptions, ReadTransaction, WriteBucket } from '@quorate/bbolt';
-import { type Clock, type Failpoints, knob, type Timer } from '@quorate/ports';
+import { type Clock, type Failpoints, knob, mark, type Timer } from '@quorate/ports';
 import { RequestError } from '@quorate/protocol';
 
 /** The top-level buckets of etcd's database. */
@@ -157,6 +157,7 @@ export class Backend {
    * @internal
    */
   static async atCommit<Result>(current: () => Backend, work: (backend: Backend) => Promise<Result>): Promise<Result> {
+    if (!current().database.canCommit) mark('a forced commit waits for the disk');
     for (let wait = current().readyToCommit(); wait; wait = current().readyToCommit()) await wait;
     current().requireRunning();
     return await work(current());

@@ -41,7 +41,8 @@ export class ApplyCheck {
       throw new Violation('a request is refused exactly if it must be', `${detail}, not ${step.refusal}`);
     }
     if (isNew) checkChanges(this.#model, this.#history);
-    const isDue = this.#restored.delete(member) || member.state.store.revision !== step.revision;
+    const isDue =
+      this.#restored.delete(member) || code !== step.refusal || member.state.store.revision !== step.revision;
     // One member, so that what it has cached before a change is looked at after it.
     const isAuthChange =
       member.leadership.isLeader && step.auth.revision !== this.#model.at(entry.index - 1).auth.revision;

@@ -1,7 +1,7 @@
 import type { Member } from '@quorate/member';
 import type { DiskOperation, SeededRandom, SimulatedDisk, Survival } from '@quorate/simulated-ports';
 import type { MachineHost, SimulatedMember } from '../cluster/simulated-member.ts';
-import { contentsOf } from '../faults/damage-file.ts';
+import { contentsOf, failSync } from '../faults/damage-file.ts';
 import { triggers } from '../faults/fault-plan.ts';
 import type { StateModel } from '../model/state-model.ts';
 import type { Settings } from '../run/settings.ts';
@@ -98,8 +98,9 @@ export class DiskCheck {
     const isTorn = recent.tornStepsLeft-- > 0 && kind === 'sync';
     const { settings, violations } = this.#cluster;
     if (!isTorn && !this.#isDrawn(`${recent.earlier}, ${recent.mark}, ${operation}`, settings.recoveryOdds)) return;
+    const synced = kind === 'sync' ? path : undefined;
     for (let copies = isTorn && path.includes('wal') ? logTears : 1; copies > 0; copies--) {
-      const recover = this.#copy(machine, `before a ${kind} of ${path}`, isTorn ? 'torn' : 'some');
+      const recover = this.#copy(machine, `before a ${kind} of ${path}`, isTorn ? 'torn' : 'some', synced);
       if (recover) violations.checkLater(recover);
     }
   }
@@ -157,8 +158,11 @@ export class DiskCheck {
     });
   }
 
-  /** Copies a disk now, and returns its check. Damage excuses only a refusal to start. */
-  #copy(machine: SimulatedMember, when: string, survival: Survival): Recovery | undefined {
+  /**
+   * Copies a disk now, and returns its check. Damage excuses only a refusal to start. `synced` is the file that is being
+   * synced, which may fail on the copy.
+   */
+  #copy(machine: SimulatedMember, when: string, survival: Survival, synced?: string): Recovery | undefined {
     const { clock, promises, safety, history, applies, model, violations } = this.#cluster;
     const { options, id, mayLackData } = machine;
     if (!options || machine.isGone || machine.hasLostDisk || machine.hasOlderLog) return undefined;
@@ -190,10 +194,12 @@ export class DiskCheck {
     };
     const atMs = clock.monotonicMs();
     return async () => {
-      const killed = survival === 'some' && random.oneIn(3) ? await recover('killed', disk) : undefined;
+      const hasFailed = synced !== undefined && random.oneIn(6) && (await failSync(disk, synced));
+      const isKilled = hasFailed || (survival === 'some' && random.oneIn(3));
+      const killed = isKilled ? await recover(hasFailed ? 'killed after a failed sync' : 'killed', disk) : undefined;
       // That start asks no other member, so a log that it has made in place of lost files is not the member's.
       if (hasMadeLog) return undefined;
-      disk.crash(survival, random);
+      disk.crash(hasFailed && random.oneIn(2) ? 'none' : survival, random);
       const later = await recover(killed ? 'started and without power after a kill' : 'without power', disk);
       if (killed && later && !mayLackData) checkKept(killed.who, killed.recovered, later.recovered);
       return later?.recovered;

@@ -1,4 +1,4 @@
-import { type Entry, MessageType, RaftMessage } from '@quorate/protocol';
+import { type Entry, EntryType, MessageType, RaftMessage } from '@quorate/protocol';
 import type { Violations } from './violation.ts';
 
 export interface LogPosition {
@@ -18,6 +18,7 @@ export class RaftSafety {
   readonly #entries = new Map<string, { readonly entry: Entry; readonly previousTerm: number }>();
   /** For the leader of each term, the terms of the entries that it has sent or named, by index. */
   readonly #logs = new Map<number, Map<number, number>>();
+  readonly #changes = new Set<string>();
   readonly #committedTerms = new Map<number, number>();
 
   constructor(violations: Violations) {
@@ -113,6 +114,15 @@ export class RaftSafety {
     return log;
   }
 
+  #seeEntry(key: string, entry: Entry, previousTerm: number): void {
+    this.#entries.set(key, { entry, previousTerm });
+    if (entry.type !== EntryType.EntryConfChange) return;
+    // Its id makes the data of each change unique. `OnceCheck` sees only requests.
+    const change = `${entry.term} ${Buffer.from(entry.data).toString('latin1')}`;
+    if (this.#changes.has(change)) this.#violations.add('at most once', `entry ${key} repeats a change of members`);
+    this.#changes.add(change);
+  }
+
   #seeAppend({ term, index, logTerm, entries, commit }: RaftMessage): void {
     const log = this.#logOf(term).set(index, logTerm);
     let previousTerm = logTerm;
@@ -121,7 +131,7 @@ export class RaftSafety {
         this.#violations.add('log matching', `two different logs end at term ${entry.term}, index ${entry.index}`);
       }
       const key = `${entry.term}/${entry.index}`;
-      if (!this.#entries.has(key)) this.#entries.set(key, { entry, previousTerm });
+      if (!this.#entries.has(key)) this.#seeEntry(key, entry, previousTerm);
       log.set(entry.index, entry.term);
       previousTerm = entry.term;
     }

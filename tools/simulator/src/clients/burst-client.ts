@@ -1,4 +1,5 @@
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import { isBrief } from '../faults/fault-plan.ts';
 import { Client } from './client.ts';
 
 const putsMax = 40;
@@ -34,7 +35,8 @@ export class BurstClient extends Client {
     const isCutOff = machine.member?.leadership.isLeader && 2 * reached.length <= settings.members;
     const situation = isCutOff ? `${event}, cut off` : event;
     const isRested = clock.monotonicMs() - (this.#lastMs.get(situation) ?? -restMs) >= restMs;
-    if (this.isStopping || !isRested || !machine.member || (!isCutOff && this.random.oneIn(2))) return;
+    if (this.isStopping || !isRested || isBrief(event) || !machine.member || (!isCutOff && this.random.oneIn(2)))
+      return;
     this.#lastMs.set(situation, clock.monotonicMs());
     const countMax = this.#written < writtenMax ? 1 + this.random.below(putsMax) : laterPutsMax;
     this.#underWay++;

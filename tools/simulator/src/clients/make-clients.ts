@@ -1,6 +1,7 @@
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { Settings } from '../run/settings.ts';
 import { AccessAdministrator } from './access-administrator.ts';
+import { AimedClient } from './aimed-client.ts';
 import { ApiClient } from './api-client.ts';
 import { BurstClient } from './burst-client.ts';
 import type { Client } from './client.ts';
@@ -55,6 +56,7 @@ export function makeClients(cluster: SimulatedCluster, observed: Observed, setti
       ...readers,
       ...bursts,
       ...stalkers,
+      new AimedClient(cluster, observed, 'aimed'),
     ],
     watchers,
     lockers,

@@ -1,7 +1,7 @@
 import { RangeRequest } from '@quorate/protocol';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
-import { faultKinds } from '../faults/fault-plan.ts';
+import { faultKinds, isBrief } from '../faults/fault-plan.ts';
 import { ApiClient } from './api-client.ts';
 import { exchange } from './exchange.ts';
 import type { Observed } from './observed.ts';
@@ -38,7 +38,7 @@ export class Stalker extends ApiClient {
 
   #happened(machine: SimulatedMember, event: string): void {
     const nowMs = this.cluster.clock.monotonicMs();
-    if (!this.observed.isRush || nowMs - (this.#lastMs.get(event) ?? -restMs) < restMs) return;
+    if (!this.observed.isRush || isBrief(event) || nowMs - (this.#lastMs.get(event) ?? -restMs) < restMs) return;
     this.#lastMs.set(event, nowMs);
     const isFault = faultKinds.some((kind) => kind === event) || /elected|stall/.test(event);
     const { busy, txnClients } = this.cluster.settings;

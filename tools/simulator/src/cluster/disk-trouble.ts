@@ -1,3 +1,4 @@
+import { mark } from '@quorate/ports';
 import type { DiskOperation, Fault, FaultPlan, SeededRandom, Survival } from '@quorate/simulated-ports';
 import { between } from './link-weather.ts';
 
@@ -23,6 +24,8 @@ export class DiskTrouble {
   isFull = false;
   /** Makes all further syncs fail. */
   syncsFail = false;
+  /** Makes single syncs of files or directories fail. */
+  failsSync: ((operation: DiskOperation) => boolean) | undefined;
   /** Makes so many further reads of the database fail. */
   readsToFail = 0;
   /** How many more operations to allow before a power cut. Undefined for no power cut. */
@@ -35,9 +38,28 @@ export class DiskTrouble {
   onOperation: (operation: DiskOperation) => void = () => {};
   readonly #random: SeededRandom;
   readonly #hung = new Set<{ readonly part: DiskPart; readonly released: Promise<void> }>();
+  /** What has become of the pages of a failed sync, which stay readable until the power fails. */
+  #failedSync: 'cached' | 'read' | undefined;
 
   constructor(random: SeededRandom) {
     this.#random = random;
+  }
+
+  /** A member has opened its files. */
+  opened(): void {
+    if (this.#failedSync !== 'cached') return;
+    this.#failedSync = 'read';
+    mark('a member starts after a failed sync');
+  }
+
+  lostPower(): void {
+    if (this.#failedSync === 'read') mark('the power fails after a failed sync and a start');
+    this.#failedSync = undefined;
+  }
+
+  /** Whether an operation may end with an error. */
+  get mayFail(): boolean {
+    return this.isFull || this.syncsFail || this.failsSync !== undefined || this.readsToFail > 0;
   }
 
   /** Whether writes to the log currently hang without an error. */
@@ -88,7 +110,11 @@ export class DiskTrouble {
       this.onCrash(survival);
       return { kind: this.#random.below(2) === 0 ? 'power-cut-after' : 'power-cut-before' };
     }
-    if (this.syncsFail && kind === 'sync') return { kind: 'fail', code: 'io' };
+    if ((this.syncsFail && kind === 'sync') || (kind.startsWith('sync') && this.failsSync?.(operation))) {
+      this.#failedSync = 'cached';
+      mark('a sync fails');
+      return { kind: 'fail', code: 'io' };
+    }
     if (this.readsToFail > 0 && kind === 'read' && path.startsWith(directories.database)) {
       this.readsToFail--;
       return { kind: 'fail', code: 'io' };

@@ -18,6 +18,7 @@ import { describeMessage } from '@quorate/raft';
 import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
 import { ApplyCheck } from '../checks/apply-check.ts';
+import { CommitCheck } from '../checks/commit-check.ts';
 import { DiskCheck } from '../checks/disk-check.ts';
 import { DiskPromises } from '../checks/disk-promises.ts';
 import { watchedLogger } from '../checks/flood-check.ts';
@@ -103,6 +104,7 @@ export class SimulatedCluster implements MachineHost {
   acting: SimulatedMember | undefined;
   readonly #snapshots: SnapshotCheck;
   readonly #once: OnceCheck;
+  readonly #commits: CommitCheck;
   /** The flags of each machine that was told which cluster it belongs to. */
   readonly #initialClusters = new Map<SimulatedMember, InitialCluster>();
   /** Those whose `--initial-cluster` was edited: that asks `--update-peer-urls` to act, once. */
@@ -128,6 +130,7 @@ export class SimulatedCluster implements MachineHost {
     this.tokenTimes = new TokenTimes(parts.settings);
     this.disks = new DiskCheck(this);
     this.#once = new OnceCheck(parts.violations);
+    this.#commits = new CommitCheck(parts.violations);
     this.backups =
       parts.settings.backups > 0
         ? new Backups(parts.clock, parts.random.fork('backups'), parts.settings.firstRevision)
@@ -224,6 +227,7 @@ export class SimulatedCluster implements MachineHost {
     const { member } = machine;
     if (member && event === 'a snapshot is accepted')
       this.violations.guard(() => this.applies.replacing(machine.name, member));
+    if (member) this.#commits.happened(machine.name, member, event);
     for (const listener of this.onEvent) listener(machine, event);
   }
 
@@ -233,6 +237,7 @@ export class SimulatedCluster implements MachineHost {
     const { name } = machine;
     this.autoReplace?.check.starts(machine, member.id);
     checkRepairedMember(this.violations, this.promises, machine, member);
+    machine.trouble.opened();
     let next = store.revision + 1;
     store.onRestore(() => {
       next = store.revision + 1;
@@ -334,6 +339,7 @@ export class SimulatedCluster implements MachineHost {
 
   #applied({ name }: SimulatedMember, life: Life, member: Member, applied: AppliedEntry): void {
     const isNew = applied.entry.index > this.model.latest.index;
+    this.#commits.applied(name, member);
     this.rules.applied(member, applied.entry);
     const step = this.applies.applied(name, member, applied);
     if (applied.call instanceof SimulatedCall) applied.call.step = step;

@@ -103,6 +103,8 @@ export class SimulatedMember {
   lostMemberIds: readonly bigint[] = [];
   /** How many faults currently prevent it from starting. */
   heldDown = 0;
+  /** How many faults currently make its requests to other members fail. */
+  failingRequests = 0;
   /** What its member has left outside its data directory. */
   marker: MarkerFile | undefined;
   readonly #cluster: MachineHost;
@@ -199,7 +201,7 @@ export class SimulatedMember {
       member: undefined,
       endpoint: undefined,
       callers: new Set(),
-      hadDiskFault: this.trouble.isFull || this.trouble.syncsFail || this.trouble.readsToFail > 0,
+      hadDiskFault: this.trouble.mayFail,
     };
     this.#life = life;
     this.#cluster.trace.tell(this.name, () => `starts (life ${life.number})`);
@@ -274,8 +276,9 @@ export class SimulatedMember {
   }
 
   #crashDisk(survival: Survival): void {
-    if (survival === 'all') this.disk.kill();
-    else this.disk.crash(survival, this.#cluster.random.fork(`crash ${this.name} ${this.disk.operationCount}`));
+    if (survival === 'all') return void this.disk.kill();
+    this.disk.crash(survival, this.#cluster.random.fork(`crash ${this.name} ${this.disk.operationCount}`));
+    this.trouble.lostPower();
   }
 
   #refused(life: Life, error: unknown): void {

@@ -108,7 +108,8 @@ export class SimulatedPeers implements Peers {
     for (const chunk of chunks) {
       await pause(clock, chunkMs);
       signal.throwIfAborted();
-      if (!source || !network.isOpen(this.#machine.id, source.id)) throw new Error('connection lost');
+      const isOpen = source && network.isOpen(this.#machine.id, source.id) && this.#machine.failingRequests === 0;
+      if (!isOpen) throw new Error('connection lost');
       yield chunk;
     }
   }
@@ -133,7 +134,8 @@ export class SimulatedPeers implements Peers {
         const callee = to.life;
         callee?.clock.run(() => {
           const answered = answer(callee);
-          const back = () => travel(to, from, () => own.run(() => void answered.then(resolve, reject)));
+          const end = () => (from.failingRequests > 0 ? reject(new Error('connection lost')) : resolve(answered));
+          const back = () => travel(to, from, () => own.run(end));
           answered.then(back, back);
         });
       });

@@ -57,3 +57,20 @@ export function rollBack(disk: SimulatedDisk, older: SimulatedDisk | undefined, 
   }
   disk.settle();
 }
+
+/**
+ * Lets a sync of a file fail, and kills the process. What was unsynced stays readable, but no later sync stores it.
+ * Returns false if the file is gone.
+ */
+export async function failSync(disk: SimulatedDisk, openedAs: string): Promise<boolean> {
+  const paths = disk.paths();
+  // The newest segment and the database may have been renamed since they were opened.
+  const suffix = openedAs.includes('/wal') ? '.wal' : '/db';
+  const path = paths.includes(openedAs) ? openedAs : paths.findLast((each) => each.endsWith(suffix));
+  if (path === undefined) return false;
+  const file = await disk.open(path, 'read-write');
+  disk.faults = () => ({ kind: 'fail', code: 'io' });
+  await file.sync().catch(() => {});
+  disk.kill();
+  return true;
+}

@@ -10,15 +10,25 @@ import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { BadDisks } from './bad-disks.ts';
 import { echoMessages, pipelineAppends, spoilStreams, stallLinks } from './bad-streams.ts';
 import { keepBareQuorum } from './bare-quorum.ts';
+import { briefFaults } from './brief-faults.ts';
 import { Comebacks } from './comebacks.ts';
 import { failEntries } from './failing-entries.ts';
-import { describeFault, type FaultKind, type PlannedFault } from './fault-plan.ts';
+import { describeFault, type FaultKind, isBrief, isIn, type PlannedFault } from './fault-plan.ts';
 import { mayLoseData } from './may-lose-data.ts';
 import { disarmAlarms, overlapChanges, raiseAlarms } from './odd-requests.ts';
 import { OldMembers } from './old-member.ts';
 import type { Operator } from './operator.ts';
-import { badWeather, coolCaches, crashInOperation, diskPart, makeBusy } from './simple-faults.ts';
+import {
+  badWeather,
+  coolCaches,
+  crashInOperation,
+  diskPart,
+  jumpWall,
+  makeBusy,
+  pauseInSnapshot,
+} from './simple-faults.ts';
 import { Stalls } from './stalls.ts';
+import { Steering } from './steering.ts';
 import { spoilRecord } from './wrong-record.ts';
 
 /** An id that never belonged to a member. */
@@ -53,6 +63,8 @@ export class FaultInjector {
   /** Faults that wait for a mark. */
   readonly #armed: PlannedFault[] = [];
   #stalls: Stalls | undefined;
+  #steering: Steering | undefined;
+  #plan: readonly PlannedFault[] = [];
   #openAlarms = 0;
   #isHealed = false;
 
@@ -67,6 +79,7 @@ export class FaultInjector {
   }
 
   start(plan: readonly PlannedFault[]): void {
+    this.#plan = plan;
     for (const fault of plan) {
       if (fault.after && fault.atMs === 0) this.#armed.push(fault);
       else this.#cluster.clock.setTimer(fault.atMs, () => (fault.after ? this.#armed.push(fault) : this.#begin(fault)));
@@ -76,6 +89,7 @@ export class FaultInjector {
   /** A member has reached a mark. The fault that has waited longest for it follows at once, or within a few syncs. */
   reached(machine: SimulatedMember, mark: string): void {
     this.#stalls?.reached(machine, mark);
+    this.#steering?.reached(machine, mark);
     const at = this.#armed.findIndex(({ after }) => after === mark);
     const [fault] = at < 0 ? [] : this.#armed.splice(at, 1);
     if (!fault) return;
@@ -87,7 +101,27 @@ export class FaultInjector {
   /** Ends all active faults and starts no more. */
   heal(): void {
     this.#isHealed = true;
+    this.#steering = undefined;
+    this.#armed.length = 0;
     for (const end of [...this.#open]) end();
+  }
+
+  /** After `heal`, allows steered faults again until the next `heal`. Returns undefined if the plan has no steering. */
+  resumeSteering(): Steering | undefined {
+    const fault = this.#plan.find(({ kind }) => kind === 'steering');
+    this.#isHealed = !fault;
+    return fault && this.#steer(fault.number, this.#random.fork('openings'));
+  }
+
+  get hasOpenFaults(): boolean {
+    return this.#open.size > 0;
+  }
+
+  #steer(number: number, random: SeededRandom): Steering {
+    this.#steering = new Steering(this.#cluster, random, (kind, machine, lastsMs) =>
+      this.#cause({ number, kind, atMs: 0, lastsMs }, machine, random),
+    );
+    return this.#steering;
   }
 
   /** Starts the processes, and restarts those that end, like a service manager. */
@@ -98,7 +132,7 @@ export class FaultInjector {
     const { leader, rules, leaseTimes, violations } = this.#cluster;
     rules.look(superviseMs);
     violations.guard(() => leaseTimes.look(leader?.member?.term === rules.latestTerm ? leader.member : undefined));
-    if (this.#openAlarms === 0) disarmAlarms(this.#cluster);
+    if (this.#openAlarms === 0) disarmAlarms(this.#cluster, this.counts.has('full-database'));
     for (const member of this.#cluster.members) if (this.#cluster.wasTold(member)) member.start();
     this.#replaceLost();
     this.#operator.endFutileWaits();
@@ -122,9 +156,13 @@ export class FaultInjector {
       this.#cause({ ...fault, ...fault.also, lastsMs: fault.lastsMs + fault.also.lastsMs }, machine, random);
   }
 
-  #cause({ number, kind, lastsMs }: PlannedFault, machine: SimulatedMember, random: SeededRandom): void {
-    const end = this.#inject(kind, machine, random);
-    if (end === undefined) return;
+  #cause(
+    { number, kind, lastsMs }: PlannedFault,
+    machine: SimulatedMember,
+    random: SeededRandom,
+  ): (() => void) | undefined {
+    const end = this.#isHealed ? undefined : this.#inject(kind, machine, random, number);
+    if (end === undefined) return undefined;
     this.#cluster.happened(machine, kind);
     this.counts.set(kind, (this.counts.get(kind) ?? 0) + 1);
     const endOnce = () => {
@@ -134,11 +172,18 @@ export class FaultInjector {
     };
     this.#open.add(endOnce);
     this.#cluster.clock.setTimer(lastsMs, endOnce);
+    return endOnce;
   }
 
   /** Causes a fault, and returns a function that ends it. Returns undefined if there is nothing to affect. */
-  #inject(kind: FaultKind, machine: SimulatedMember, random: SeededRandom): (() => void) | undefined {
+  #inject(kind: FaultKind, machine: SimulatedMember, random: SeededRandom, number: number): (() => void) | undefined {
+    // The operator who fills the database relies on the alarm to stay.
+    if (kind === 'full-database' && this.#plan.some((each) => isIn(each, 'fill-space'))) return undefined;
+    if (isBrief(kind)) return briefFaults[kind]({ cluster: this.#cluster, operator: this.#operator, machine, random });
     switch (kind) {
+      case 'steering':
+        this.#steer(number, random);
+        return () => {};
       case 'kill':
         return this.#takeDown([machine], () => machine.crash('all', 'it is killed'));
       case 'stop':
@@ -275,9 +320,9 @@ export class FaultInjector {
       case 'defragment':
         return this.#defragment(machine, random);
       case 'jump-wall':
-        return this.#jumpWall(machine, random);
+        return jumpWall(this.#cluster, machine, random);
       case 'pause-in-snapshot':
-        return this.#pauseInSnapshot(random);
+        return pauseInSnapshot(this.#cluster, random);
       case 'add-learner':
         if (this.#operator.isBusy || this.#badDisks.damaged.length > 0) return undefined;
         void this.#operator.visitAsLearner(1_000 + random.below(8_000));
@@ -372,18 +417,6 @@ export class FaultInjector {
     };
   }
 
-  /**
-   * Moves the wall clock forwards or backwards, by anything from a fraction of a second to weeks. In a quarter of the
-   * cases, sets it back to where it started.
-   */
-  #jumpWall(machine: SimulatedMember, random: SeededRandom): () => void {
-    const magnitude = random.below(4);
-    const byMs = random.below([50, 5_000, 86_400_000, 2 ** 31][magnitude] ?? 50);
-    const livedMs = Math.round(this.#cluster.clock.monotonicMs() - (machine.life?.startedMs ?? 0));
-    machine.jumpWall(magnitude === 0 ? -livedMs : random.below(2) === 0 ? byMs : -byMs);
-    return () => {};
-  }
-
   /** Defragments a member now, or the next member that receives a snapshot from the leader, as soon as it does. */
   #defragment(machine: SimulatedMember, random: SeededRandom): () => void {
     const { network, clock, members } = this.#cluster;
@@ -398,24 +431,5 @@ export class FaultInjector {
         if (found && !this.#isHealed) void this.#operator.defragment(found);
       });
     return () => {};
-  }
-
-  /** Pauses the next member that receives a snapshot from the leader, while it is receiving it. */
-  #pauseInSnapshot(random: SeededRandom): () => void {
-    const { network, clock } = this.#cluster;
-    let paused: SimulatedMember | undefined;
-    let isOver = false;
-    const afterMs = random.below(60);
-    network.onSnapshotArriving = (receiver) =>
-      clock.setTimer(afterMs, () => {
-        if (isOver) return;
-        paused = this.#cluster.members.find(({ id }) => id === receiver);
-        paused?.pause();
-      });
-    return () => {
-      isOver = true;
-      network.onSnapshotArriving = undefined;
-      paused?.resume();
-    };
   }
 }

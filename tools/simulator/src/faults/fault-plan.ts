@@ -1,6 +1,42 @@
 import type { SeededRandom } from '@quorate/simulated-ports';
 import type { Settings } from '../run/settings.ts';
 
+/** Faults and calls that `Steering` aims at a member for a moment. A plan has them only on request. */
+const briefKinds = [
+  'slow-database',
+  'slow-log',
+  'hung-database',
+  'hung-log',
+  /** Each turn of the process is late, so that the disk finishes things between the slices of a request. */
+  'late-turns',
+  /** Raft's messages to the member are held back. */
+  'late-messages',
+  /** Its requests to other members fail, such as those for a database. Raft's messages pass. */
+  'failing-requests',
+  /** Another member becomes the leader. */
+  'new-term',
+  /** The power goes when the fault ends, so that the member has made promises by then. */
+  'later-power-cut',
+  'failing-sync-once',
+  /** Its database alone reaches the quota. */
+  'full-database',
+  /** It misses so much that it needs a snapshot. */
+  'left-behind',
+  'writes',
+  /** At the other members. */
+  'forwarded-writes',
+  'large-deletions',
+  'forced-commits',
+  'database-copies',
+  'member-changes',
+  /** Short leases are granted, and those that have expired are renewed. */
+  'lease-calls',
+] as const;
+
+export type BriefKind = (typeof briefKinds)[number];
+
+export const isBrief = (kind: string): kind is BriefKind => briefKinds.some((brief) => brief === kind);
+
 export const faultKinds = [
   /** The process ends between two callbacks. */
   'kill',
@@ -83,6 +119,9 @@ export const faultKinds = [
   'damaged-pages',
   /** The entry behind a large deletion fails after it has changed the database. */
   'failing-entries',
+  /** Aims further faults at rare states. Once the plan is over, also leads the healed cluster into such states. */
+  'steering',
+  ...briefKinds,
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
@@ -135,6 +174,7 @@ const lasting: ReadonlySet<FaultKind> = new Set([
   'hold-ups',
   'overlapping-changes',
   'failing-entries',
+  'steering',
 ]);
 
 /** How long the cluster gets to start before the first fault, in most runs. */
@@ -172,6 +212,8 @@ export function planFaults(
   // A run with only two or three kinds repeats them often enough to go deep.
   const odds = random.oneIn(3) ? 12 : 2 + random.below(3);
   const isDrawn = (kind: FaultKind) => {
+    if (isBrief(kind)) return false;
+    if (kind === 'steering') return workload === 'default' && !random.fork(kind).oneIn(5);
     // It leaves no member that could fall behind while it runs.
     if (kind === 'bare-quorum') return random.oneIn(4);
     if (kind === 'stalled-links' && busy === 0) return random.oneIn(4);
@@ -222,6 +264,8 @@ export function planFaults(
     return { number: at + 1, ...fault, ...also };
   });
 }
+
+export const isIn = ({ kind, also }: PlannedFault, wanted: FaultKind): boolean => [kind, also?.kind].includes(wanted);
 
 export function describeFault({ number, kind, atMs, lastsMs, after, also }: PlannedFault): string {
   const when = after ? `when ${after} after` : 'at';

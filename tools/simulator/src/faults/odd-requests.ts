@@ -40,10 +40,11 @@ export function raiseAlarms(cluster: SimulatedCluster, random: SeededRandom): vo
   }
 }
 
-/** Tries to disarm the alarms of `raiseAlarms`. */
-export function disarmAlarms(cluster: SimulatedCluster): void {
+/** Tries to disarm the alarms of `raiseAlarms`, and on request those that members have raised for lack of space. */
+export function disarmAlarms(cluster: SimulatedCluster, includesMembers: boolean): void {
   for (const { memberId, alarm } of cluster.model.latest.alarms) {
-    if (alarmIds.includes(memberId)) send(cluster, { action: AlarmAction.Deactivate, memberId, alarm });
+    const isDue = alarmIds.includes(memberId) || (includesMembers && alarm === AlarmType.Nospace);
+    if (isDue) send(cluster, { action: AlarmAction.Deactivate, memberId, alarm });
   }
 }
 

@@ -1,6 +1,7 @@
 import type { SeededRandom, Survival } from '@quorate/simulated-ports';
 import { type DiskPart, directories } from '../cluster/disk-trouble.ts';
 import { between, type Weather } from '../cluster/link-weather.ts';
+import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 
 /** Crashes at one of the next operations, or of the next syncs: a process is most exposed there, and they are few. */
@@ -45,5 +46,36 @@ export function badWeather(random: SeededRandom): Weather {
     delayMsMax: 5 + random.below(random.below(3) === 0 ? 500 : 50),
     latePerMille: random.below(100),
     lateMsMax: 1000 + random.below(5000),
+  };
+}
+
+/**
+ * Moves the wall clock forwards or backwards, by anything from a fraction of a second to weeks. In a quarter of the
+ * cases, sets it back to where it started.
+ */
+export function jumpWall(cluster: SimulatedCluster, machine: SimulatedMember, random: SeededRandom): () => void {
+  const magnitude = random.below(4);
+  const byMs = random.below([50, 5_000, 86_400_000, 2 ** 31][magnitude] ?? 50);
+  const livedMs = Math.round(cluster.clock.monotonicMs() - (machine.life?.startedMs ?? 0));
+  machine.jumpWall(magnitude === 0 ? -livedMs : random.below(2) === 0 ? byMs : -byMs);
+  return () => {};
+}
+
+/** Pauses the next member that receives a snapshot from the leader, while it is receiving it. */
+export function pauseInSnapshot(cluster: SimulatedCluster, random: SeededRandom): () => void {
+  const { network, clock } = cluster;
+  let paused: SimulatedMember | undefined;
+  let isOver = false;
+  const afterMs = random.below(60);
+  network.onSnapshotArriving = (receiver) =>
+    clock.setTimer(afterMs, () => {
+      if (isOver) return;
+      paused = cluster.members.find(({ id }) => id === receiver);
+      paused?.pause();
+    });
+  return () => {
+    isOver = true;
+    network.onSnapshotArriving = undefined;
+    paused?.resume();
   };
 }

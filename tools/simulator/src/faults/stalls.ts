@@ -4,7 +4,7 @@ import type { SimulatedMember } from '../cluster/simulated-member.ts';
 
 /** The least time between two stalls at the same mark, in milliseconds. Frequent marks would stop all progress. */
 const restMs = 2_000;
-const stallMsMax = 500;
+export const stallMsMax = 500;
 
 /**
  * Holds a process up whenever it reaches a mark, as a garbage collection would at the worst time. That opens windows of

@@ -4,6 +4,7 @@ import { comebackMutants } from './comeback-mutants.ts';
 import { mutants } from './mutants.ts';
 import { type Kill, runMutant } from './run-mutant.ts';
 import { sharingMutants } from './sharing-mutants.ts';
+import { steeringMutants } from './steering-mutants.ts';
 
 /**
  * Any change to a run's random choices changes what each seed does. So one of this many seeds has to detect the bug.
@@ -41,7 +42,7 @@ const quickNames: ReadonlySet<string> = new Set([
   'watch-from-zero-tells-the-past',
   'watch-loses-when-slow',
   'watch-repeats-itself',
-  ...[...comebackMutants, ...sharingMutants].map(({ name }) => name),
+  ...[...comebackMutants, ...sharingMutants, ...steeringMutants].map(({ name }) => name),
 ]);
 const isNightly = process.env.QUORATE_CASES === 'many';
 const quick = mutants.filter(

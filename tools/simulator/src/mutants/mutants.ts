@@ -13,6 +13,7 @@ import { proxyMutants } from './proxy-mutants.ts';
 import { repairMutants } from './repair-mutants.ts';
 import { replacementMutants } from './replacement-mutants.ts';
 import { sharingMutants } from './sharing-mutants.ts';
+import { steeringMutants } from './steering-mutants.ts';
 import { stressMutants } from './stress-mutants.ts';
 
 /** The table of known bugs. The checks must detect every one. */
@@ -23,6 +24,7 @@ export const mutants: readonly Mutant[] = [
   ...durabilityMutants,
   ...stressMutants,
   ...comebackMutants,
+  ...steeringMutants,
   ...failoverMutants,
   ...leaseMutants,
   ...sharingMutants,

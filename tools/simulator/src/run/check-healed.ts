@@ -1,7 +1,7 @@
 import { Database } from '@quorate/bbolt';
-import { encodeMembers } from '@quorate/member';
+import { encodeMembers, type Member } from '@quorate/member';
 import { isCompacting } from '@quorate/mvcc-store';
-import { LeaseRevokeRequest } from '@quorate/protocol';
+import { LeaseRevokeRequest, PutRequest } from '@quorate/protocol';
 import { SimulatedDisk, type VirtualClock } from '@quorate/simulated-ports';
 import type { Workload } from '../bridge/workload.ts';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
@@ -12,6 +12,9 @@ import { asRoot } from '../clients/as-root.ts';
 import type { Clients } from '../clients/make-clients.ts';
 import type { Observed } from '../clients/observed.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
+import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import { lastOpening } from '../faults/aims.ts';
+import type { FaultInjector } from '../faults/fault-injector.ts';
 import { hasRoomEverywhere, isAlarmRaised } from '../faults/fill-space.ts';
 import type { Operator } from '../faults/operator.ts';
 import { checkOutage, dispensableOf } from './check-outage.ts';
@@ -35,6 +38,7 @@ const scrubMsMax = { fast: 5_000, usual: 30_000 };
 export interface HealedRun {
   readonly clock: VirtualClock;
   readonly cluster: SimulatedCluster;
+  readonly injector: FaultInjector;
   readonly operator: Operator;
   readonly clients: Clients;
   readonly observed: Observed;
@@ -45,7 +49,8 @@ export interface HealedRun {
 
 /**
  * Checks that the cluster recovers in time, all members hold the same data, watchers have received everything, and no
- * lease outlives its TTL. Returns false if the cluster was free to stop instead.
+ * lease outlives its TTL. No member that runs is restarted until all that holds. Then the power fails, and the data
+ * must still be the same. Returns false if the cluster was free to stop instead.
  */
 export async function checkHealed(run: HealedRun): Promise<boolean> {
   const { clients, cluster } = run;
@@ -57,6 +62,7 @@ export async function checkHealed(run: HealedRun): Promise<boolean> {
     if (!isKnown()) run.violations.add('members find out that they differ', describeMembers(run));
     return false;
   }
+  for (const { trouble } of cluster.members) trouble.operationsToPowerCut = undefined;
   const minority = cluster.settings.outage > 0 && !run.operator.isBusy ? dispensableOf(cluster) : [];
   if (minority.length > 0)
     await checkOutage(cluster, minority, (promise, holds) => until(run, promise, recoveryMsMax, holds));
@@ -65,6 +71,8 @@ export async function checkHealed(run: HealedRun): Promise<boolean> {
   // Clients continue for a while on the healed cluster, and must be served.
   const before = run.observed.acknowledged;
   await until(run, 'clients are served again', recoveryMsMax, () => run.observed.acknowledged >= before + 10);
+  await checkEachServes(run);
+  await checkOpenings(run);
   if (run.workload) await finishWorkload(run, run.workload);
   for (const client of clients.all) if (!clients.watchers.some((watcher) => watcher === client)) client.stop();
   await until(run, 'every request ends', recoveryMsMax, () =>
@@ -83,21 +91,82 @@ export async function checkHealed(run: HealedRun): Promise<boolean> {
     clients.watchers.every((watcher) => watcher.hasHeard(run.history.lastRevision)),
   );
   await until(run, 'no received database is left', recoveryMsMax, () => hasNoReceivedDatabase(run));
+  await checkAtRest(run);
   await checkLastTombstone(run);
   for (const watcher of clients.watchers) watcher.stop();
+  await checkAtRest(run);
+  return true;
+}
+
+/**
+ * Leads the cluster into one rare state after another. Amid the faults of the plan, few of these chains would get far,
+ * and the next restart would hide what they leave behind.
+ */
+async function checkOpenings(run: HealedRun): Promise<void> {
+  const { cluster, injector } = run;
+  const steering = injector.resumeSteering();
+  if (!steering) return;
+  const isCalm = () => !injector.hasOpenFaults && cluster.leader !== undefined && allRun(run);
+  for (const [at, opening] of steering.drawOpenings().entries()) {
+    await until(run, 'live again', recoveryMsMax, isCalm);
+    if (run.violations.first) break;
+    // What follows may replace a member's state, and with it any difference.
+    if (at === 0 || opening === lastOpening) compareStates(run);
+    if (!steering.open(opening)) continue;
+    await until(run, 'live again', recoveryMsMax, isCalm);
+    await checkEachServes(run);
+  }
+  await until(run, 'live again', recoveryMsMax, isCalm);
+  injector.heal();
+  await checkRepaired(run);
+  await checkEachServes(run);
+}
+
+function compareStates({ cluster }: HealedRun): void {
+  for (const { name, member } of cluster.running) {
+    if (!member || member.state.isReplacing || member.state.backend.unfinishedChange) continue;
+    cluster.applies.compare(name, member.state);
+    checkStored(name, member.state, cluster.model);
+  }
+}
+
+/** Clients move on from a member that is stuck, so each voter is asked for a write, a read and a commit of its own. */
+async function checkEachServes(run: HealedRun): Promise<void> {
+  const put = PutRequest.create({ key: Buffer.from('served') });
+  const states = new Map<Member, 'asked' | 'served'>();
+  const hasServed = (machine: SimulatedMember) => {
+    const { member, id } = machine;
+    if (member?.state.membership.get(id)?.isLearner !== false) return true;
+    if (states.has(member)) return states.get(member) === 'served';
+    states.set(member, 'asked');
+    const ask = async () => {
+      await member.propose('put', put, PutRequest.encode(put), asRoot(member));
+      await member.linearizableBarrier();
+      await member.state.backend.forceCommit();
+    };
+    machine.call(ask).then(
+      () => states.set(member, 'served'),
+      () => states.delete(member),
+    );
+    return false;
+  };
+  await until(run, 'every member serves again', recoveryMsMax, () => run.cluster.running.map(hasServed).every(Boolean));
+}
+
+/** Checks that the members finish their background work, and then have the data of the model. */
+async function checkAtRest(run: HealedRun): Promise<void> {
+  const { cluster } = run;
   // If all keys have been deleted, HashKV depends on the progress of a compaction, as in etcd.
-  await until(run, 'every compaction ends', recoveryMsMax, () => hasCompacted(run));
+  const isAtRest = () => allAreEven(run) && hasCompacted(run);
   await until(run, 'every copy is confirmed', recoveryMsMax, () =>
     cluster.running.every(({ member }) => !member?.databaseNotes.copy),
   );
+  await until(run, 'every compaction ends', recoveryMsMax, isAtRest);
   if (!run.violations.first) await checkHashes(run);
-  for (const { name, member } of run.violations.first ? [] : cluster.running) {
-    if (!member) continue;
-    cluster.applies.compare(name, member.state);
-    checkStored(name, member.state, cluster.model);
-    checkRecords(name, member.state, cluster.model);
-  }
-  return true;
+  await until(run, 'every compaction ends', recoveryMsMax, isAtRest);
+  if (run.violations.first) return;
+  compareStates(run);
+  for (const { name, member } of cluster.running) if (member) checkRecords(name, member.state, cluster.model);
 }
 
 async function finishWorkload(run: HealedRun, workload: Workload): Promise<void> {
@@ -128,16 +197,23 @@ async function checkRepaired(run: HealedRun): Promise<void> {
   const areWhole = () => allRun(run) && cluster.running.every(({ member }) => !member?.state.damage.found);
   await until(run, 'whole again without an operator', 3 * recoveryMsMax, areWhole);
   if (!cluster.members.some(({ isDamaged, hasDamagedPages }) => isDamaged || hasDamagedPages)) return;
+  if (violations.first || (await damageIn(cluster)) === undefined) return;
   await passTime(clock, scrubMsMax[cluster.settings.repairs > 0 ? 'fast' : 'usual'], violations);
   await until(run, 'whole again without an operator', recoveryMsMax, areWhole);
-  for (const { name, disk: original } of violations.first ? [] : cluster.running) {
+  const damage = violations.first ? undefined : await damageIn(cluster);
+  if (damage !== undefined) throw new Violation('the scrub finds all damage', damage);
+}
+
+/** Describes the first damaged database of a running member. */
+async function damageIn({ running }: SimulatedCluster): Promise<string | undefined> {
+  for (const { name, disk: original } of running) {
     const disk = new SimulatedDisk();
     disk.place('/db', original.contents('/data/member/snap/db') ?? new Uint8Array(0));
     // Opening checks every page.
-    await Database.open({ disk, path: '/db' }).catch((error) => {
-      throw new Violation('the scrub finds all damage', `${name}: ${String(error)}`);
-    });
+    const problem = await Database.open({ disk, path: '/db' }).then(() => undefined, String);
+    if (problem !== undefined) return `${name}: ${problem}`;
   }
+  return undefined;
 }
 
 /**

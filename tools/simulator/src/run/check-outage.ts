@@ -3,6 +3,8 @@ import { LeaseGrantRequest } from '@quorate/protocol';
 import { asRoot } from '../clients/as-root.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
+import { stallMsMax } from '../faults/stalls.ts';
+import { passTime } from './pass-time.ts';
 
 /** The id of a lease that no client uses. */
 const id = 0x0dd_1ea5en;
@@ -25,18 +27,23 @@ export function dispensableOf(cluster: SimulatedCluster): SimulatedMember[] {
 }
 
 /**
- * Keeps a minority down for good, as far as the others know. They must commit a write, the grant of a lease, and let
- * that lease expire.
+ * Keeps a minority away for good, as far as the others know. They must commit a write, the grant of a lease, and let
+ * that lease expire. Members that run are cut off and paused: a restart would hide it if they were stuck.
  */
 export async function checkOutage(
   cluster: SimulatedCluster,
   minority: readonly SimulatedMember[],
   until: (promise: string, condition: () => boolean) => Promise<void>,
 ): Promise<void> {
-  for (const machine of minority) {
-    machine.crash('all', 'the others have to do without it');
-    machine.heldDown++;
-  }
+  const { members, network } = cluster;
+  const others = members.filter((machine) => !minority.includes(machine));
+  const unblocks = minority.flatMap(({ id }) =>
+    others.flatMap((other) => [network.block(id, other.id), network.block(other.id, id)]),
+  );
+  for (const machine of minority) machine.heldDown++;
+  // The end of a stall would resume them.
+  await passTime(cluster.clock, stallMsMax, cluster.violations);
+  for (const machine of minority) machine.pause();
   const grant = LeaseGrantRequest.create({ id, ttl: 2 });
   let state: 'due' | 'sent' | 'granted' = 'due';
   await until('a majority commits without the others', () => {
@@ -53,4 +60,6 @@ export async function checkOutage(
   });
   await until('leases expire without the others', () => !cluster.model.latest.leases.has(id));
   for (const machine of minority) machine.heldDown--;
+  for (const machine of minority) machine.resume();
+  for (const unblock of unblocks) unblock();
 }

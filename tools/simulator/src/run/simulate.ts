@@ -11,15 +11,18 @@
 //   (checks/raft-rules.ts) are checked at each message.
 // - Faults follow marks. `mark('…')` names a rare branch in the product. Crashes, stalls and calls are aimed at the
 //   moment after one. With `--marks`, a search fails if no seed reaches one of them. Elections are aimed at members
-//   that return from an absence (faults/comebacks.ts).
+//   that return from an absence (faults/comebacks.ts). Most runs also steer (faults/steering.ts): they choose the
+//   next fault by the mark that a member reaches. After the plan, they lead the healed cluster into one rare state after
+//   another, and it must heal from each.
 // - Disks are checked without waiting for a crash. A copy loses power in the middle of an operation, and a member
 //   starts from it. It must have the vote and entries that the member promised in its messages, and no quorum of copies
-//   may elect a leader that lacks a committed entry. From a damaged copy it may refuse to start.
+//   may elect a leader that lacks a committed entry. From a damaged copy it may refuse to start. Some copies first
+//   fail a sync and are started once.
 // - Some runs begin with a drill (faults/recovery-drills.ts): an accident that chance would rarely arrange.
 //   Others begin with a hardship that renewed leases must survive (faults/lease-drills.ts).
-// - Then all faults end. In some runs a minority stays down, and the others must commit and expire leases. At last, all
-//   members must be live, up to date and equal within a bounded time. Only under `wreck=1`, where a majority may be
-//   damaged, may the cluster stop instead.
+// - Then all faults end. In some runs a minority stays away, and the others must commit and expire leases. At last, all
+//   members must be live, up to date and equal within a bounded time: first without a restart of any that runs, and
+//   again after a power cut. Only under `wreck=1`, where a majority may be damaged, may the cluster stop instead.
 
 import { listenToMarks, turnKnobs } from '@quorate/ports';
 import { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
@@ -181,7 +184,17 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     if (!cluster.mayStop) await losses?.finish();
     if (cluster.backups) cluster.backups.isUnreliable = false;
     cluster.repairs.isUnreliable = false;
-    const isHealed = await checkHealed({ clock, cluster, operator, clients, observed, history, violations, workload });
+    const isHealed = await checkHealed({
+      clock,
+      cluster,
+      injector,
+      operator,
+      clients,
+      observed,
+      history,
+      violations,
+      workload,
+    });
     if (isHealed && cluster.backups && !violations.first) {
       // The longest pause after a failure, and the time in which changes are stored.
       await passTime(clock, 80_000, violations);

@@ -1,5 +1,6 @@
 import { type AuthStore, nobody, root } from '@quorate/auth';
 import type { Checkpoint, Lessor } from '@quorate/lease';
+import { mark } from '@quorate/ports';
 import { LeaseCheckpointRequest, LeaseRevokeRequest } from '@quorate/protocol';
 import type { MemberMeasures } from '../../state/member-measures.ts';
 import type { RaftLoop } from '../loop/raft-loop.ts';
@@ -35,6 +36,7 @@ export class LeaseProposals {
   revoke(id: bigint): Promise<unknown> {
     const { writes, loop, auth, lessor, measures } = this.#options;
     measures.leasesExpired++;
+    mark('an expired lease is revoked');
     const request = LeaseRevokeRequest.create({ id });
     const caller = { name: root, revision: auth.revision };
     const raw = LeaseRevokeRequest.encode(request);

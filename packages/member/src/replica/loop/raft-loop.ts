@@ -261,6 +261,7 @@ export class RaftLoop {
   }
 
   #handle(ready: Ready): void {
+    if (this.#behindSnapshot && this.#node.term > this.term) mark('the term changes while a snapshot is installed');
     if (ready.hardState) this.#hardState = ready.hardState;
     if (ready.softState) this.#delegate.softStateChanged(ready.softState);
     if (ready.readStates.length > 0) this.#confirmReads(ready.readStates);

@@ -1,3 +1,4 @@
+import { mark } from '@quorate/ports';
 import type { RaftMessage } from '@quorate/protocol';
 import { type ProposalId, proposalIdIn } from '@quorate/protocol/internal';
 import { isConfChange, RaftError, type RawNode } from '@quorate/raft';
@@ -62,6 +63,8 @@ export class ForwardedProposals {
         const { message, heldInTerm } = each;
         if (heldInTerm === undefined || heldInTerm === node.term) {
           const isEarly = message.entries.some(isConfChange) && isTooEarlyForConfChange(node, 'forwarded');
+          if (isEarly && heldInTerm === undefined) mark('a forwarded change of members waits');
+          if (!isEarly && early.length > 0) mark('a forwarded write passes a change of members');
           if (isEarly) early.push({ ...each, heldInTerm: node.term });
           else node.step(message);
         }

@@ -1,4 +1,4 @@
-import type { Logger } from '@quorate/ports';
+import { type Logger, mark } from '@quorate/ports';
 import { AlarmAction, type AlarmMember, type AlarmRequest, AlarmType, type LeaseGrantRequest } from '@quorate/protocol';
 import type { AppliedResults } from '../entry/applied-results.ts';
 import type { LoggedRequest, RequestKind } from '../entry/request-envelope.ts';
@@ -41,6 +41,7 @@ export class Applier {
   apply(logged: LoggedRequest, index: number, isAwaited: boolean): AppliedResults[RequestKind] | undefined {
     const result = this.#rest === undefined ? this.#begin(logged, index, isAwaited) : this.#continue(this.#rest);
     if (result === undefined || this.#hadRoom) return result;
+    mark('an accepted write exceeds the quota');
     // Only the member that tells a client raises the alarm. Another may merely have a file that awaits defragmentation.
     if (isAwaited) void this.#targets.quota.raiseAlarm(this.#targets.proposeAlarm);
     // As in etcd, requests accepted before the alarm are applied even if they exceed the quota, and their callers get

@@ -1,5 +1,5 @@
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
-import type { Timer } from '@quorate/ports';
+import { mark, type Timer } from '@quorate/ports';
 import { exponentialBackoffMs } from '@quorate/protocol/internal';
 import type { ClusterMember } from '@quorate/snapshot';
 import type { BootedMember } from '../../boot/open-state.ts';
@@ -77,11 +77,13 @@ export class DamageResponse {
     }
     this.#withdraw ??= declareUnfit('its database is damaged');
     if (repair === undefined || this.#fetching || (booted.state.damage.isOutvoted && repair.keepsOutvoted)) return;
+    mark('a running member fetches a database');
     this.#fetching = this.#fetch(damage).then(
       () => this.#endWhenSpared(booted.state.damage.found ?? damage, clock.monotonicMs() + neededMsMax),
       (error) => {
         this.#fetching = undefined;
         if (signal.aborted) return;
+        mark('a running member fails to fetch a database');
         logger.warn('cannot repair the damaged database yet', {
           error: problemIn(error),
           'what-to-do': adviceOf({
