@@ -58,10 +58,12 @@ export class Steering {
 
   /** The openings for a run, in their order. */
   drawOpenings(): Opening[] {
-    const left = [...openings];
-    const drawn = openings.flatMap(() => left.splice(this.#random.below(left.length), 1));
+    const left = openings.filter(() => !this.#random.oneIn(4));
+    const drawn = [...left].flatMap(() => left.splice(this.#random.below(left.length), 1));
     // Beyond the minority that may be damaged, a wreck would be free to stop.
-    return this.#cluster.settings.wreck > 0 || this.#random.oneIn(4) ? drawn : [...drawn, lastOpening];
+    if (this.#cluster.settings.wreck > 0 || this.#random.oneIn(3)) return drawn;
+    // Damage often hits only free pages.
+    return [...drawn, lastOpening, lastOpening, lastOpening];
   }
 
   /** Leads a healthy cluster towards a rare state. Returns false if it has no member for that. */
@@ -69,7 +71,7 @@ export class Steering {
     const { leader, running } = this.#cluster;
     const fits = (machine: SimulatedMember) =>
       opening === lastOpening
-        ? mayLoseData(this.#cluster, machine)
+        ? this.#spared.size === 0 && mayLoseData(this.#cluster, machine)
         : opening.at === 'anybody' || (machine === leader) === (opening.at === 'leader');
     return this.#strike(opening.blow, this.#pick(running.filter(fits)), 'a calm');
   }

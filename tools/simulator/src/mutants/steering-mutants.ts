@@ -42,8 +42,8 @@ export const steeringMutants: readonly Mutant[] = [
   ),
   mutant(
     'new-term-forgets-a-snapshot',
-    'raft never learns that a snapshot is installed if the term has changed meanwhile, and applies nothing more',
-    ['every member serves again', 'a majority commits without the others', 'all members catch up'],
+    'raft never learns that a snapshot is installed if the term has changed meanwhile, and stays behind or fails',
+    ['a member goes on', 'every member serves again', 'a majority commits without the others'],
     {
       file: 'packages/raft/src/core/raft.ts',
       find: 'whatever the term.\n        if (message.snapshot) this.#snapshotApplied(message.snapshot);',

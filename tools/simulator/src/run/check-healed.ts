@@ -107,18 +107,19 @@ async function checkOpenings(run: HealedRun): Promise<void> {
   const steering = injector.resumeSteering();
   if (!steering) return;
   const isCalm = () => !injector.hasOpenFaults && cluster.leader !== undefined && allRun(run);
-  for (const [at, opening] of steering.drawOpenings().entries()) {
+  const openings = steering.drawOpenings();
+  for (const [at, opening] of openings.entries()) {
     await until(run, 'live again', recoveryMsMax, isCalm);
     if (run.violations.first) break;
     // What follows may replace a member's state, and with it any difference.
-    if (at === 0 || opening === lastOpening) compareStates(run);
+    if (at === 0 || at === openings.indexOf(lastOpening)) compareStates(run);
     if (!steering.open(opening)) continue;
     await until(run, 'live again', recoveryMsMax, isCalm);
     await checkEachServes(run);
   }
+  await checkRepaired(run);
   await until(run, 'live again', recoveryMsMax, isCalm);
   injector.heal();
-  await checkRepaired(run);
   await checkEachServes(run);
 }
 
