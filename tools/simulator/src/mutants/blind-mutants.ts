@@ -77,7 +77,7 @@ export const blindMutants: readonly Mutant[] = [
     'leases that were revoked before a snapshot stay',
     {
       file: 'packages/lease/src/lessor/lessor.ts',
-      find: '    this.demote();\n    this.#leases = stored.byId;',
+      find: '    this.demote();\n    this.#leases = (stored as LeaseTable).byId;',
       replace: '    this.demote();\n    for (const lease of stored.byId.values()) this.#leases.set(lease.id, lease);',
     },
     wrongState,
