@@ -2,6 +2,8 @@ import type { Life } from '../cluster/member-life.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 
 interface Hung {
+  /** Which hang it is. Between two, the log is written. */
+  readonly number: number;
   /** Entries after this one arrived while the log hung, so they are not on disk. */
   readonly lastIndex: number;
   /** The looks at which it had applied such entries, and how far at the second one. */
@@ -28,10 +30,10 @@ export class HungLogCheck {
       const hung = this.#hung.get(life);
       if (!trouble.isLogHung || !life.clock.isRunning) {
         this.#hung.delete(life);
-      } else if (!hung) {
+      } else if (hung?.number !== trouble.logHangs) {
         let lastIndex = Math.max(appliedIndex, member.raftStatus().hardState.commit);
         while (member.requestAt(lastIndex + 1)) lastIndex++;
-        this.#hung.set(life, { lastIndex, looks: 0, appliedIndex });
+        this.#hung.set(life, { number: trouble.logHangs, lastIndex, looks: 0, appliedIndex });
       } else if (appliedIndex > hung.lastIndex) {
         if (++hung.looks <= 2) hung.appliedIndex = appliedIndex;
         if (appliedIndex === hung.appliedIndex) continue;

@@ -21,6 +21,8 @@ export class DiskTrouble {
   slowPart: DiskPart = 'all';
   /** A further delay of every read, in milliseconds. */
   readMs = 0;
+  /** How often its log has begun to hang. */
+  logHangs = 0;
   isFull = false;
   /** Makes all further syncs fail. */
   syncsFail = false;
@@ -79,6 +81,7 @@ export class DiskTrouble {
   hang(part: DiskPart): () => void {
     const { promise: released, resolve } = Promise.withResolvers<void>();
     const hung = { part, released };
+    if (part !== 'database' && !this.isLogHung) this.logHangs++;
     this.#hung.add(hung);
     return () => {
       this.#hung.delete(hung);

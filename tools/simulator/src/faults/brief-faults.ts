@@ -1,5 +1,5 @@
 import { TxnRequest } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { DiskOperation, SeededRandom } from '@quorate/simulated-ports';
 import { type DiskPart, directories } from '../cluster/disk-trouble.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
@@ -86,7 +86,7 @@ function failOneSync({ machine, random }: Target): () => void {
   const { trouble } = machine;
   const directory = directories[diskPart(random)];
   let left = random.below(4);
-  const dies = () => 'all' as const;
+  const dies = ({ kind }: DiskOperation) => (kind === 'read' ? undefined : 'all');
   machine.spoilDisk(() => {
     trouble.failsSync = ({ path }) => {
       if (!path.startsWith(directory) || left-- !== 0) return false;

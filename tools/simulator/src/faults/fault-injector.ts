@@ -113,6 +113,11 @@ export class FaultInjector {
     return fault && this.#steer(fault.number, this.#random.fork('openings'));
   }
 
+  /** Whether it also disarms the alarms that members raise for lack of space, since it has caused them. */
+  get disarmsAll(): boolean {
+    return this.counts.has('full-database');
+  }
+
   get hasOpenFaults(): boolean {
     return this.#open.size > 0;
   }
@@ -132,7 +137,7 @@ export class FaultInjector {
     const { leader, rules, leaseTimes, violations } = this.#cluster;
     rules.look(superviseMs);
     violations.guard(() => leaseTimes.look(leader?.member?.term === rules.latestTerm ? leader.member : undefined));
-    if (this.#openAlarms === 0) disarmAlarms(this.#cluster, this.counts.has('full-database'));
+    if (this.#openAlarms === 0) disarmAlarms(this.#cluster, this.disarmsAll);
     for (const member of this.#cluster.members) if (this.#cluster.wasTold(member)) member.start();
     this.#replaceLost();
     this.#operator.endFutileWaits();

@@ -300,8 +300,9 @@ async function until(run: HealedRun, promise: string, withinMs: number, conditio
  * room still has the full database, and may have sent it to them as its snapshot. A member that joined later replays
  * the whole log, so its database grows as full as theirs was.
  */
-function lookAfterSpace({ cluster, operator }: HealedRun): boolean {
-  if (operator.isBusy || (hasRoomEverywhere(cluster) && !isAlarmRaised(cluster))) return false;
+function lookAfterSpace({ cluster, injector, operator }: HealedRun): boolean {
+  if (operator.isBusy || injector.hasOpenFaults) return false;
+  if (hasRoomEverywhere(cluster) && (injector.disarmsAll || !isAlarmRaised(cluster))) return false;
   void operator.makeRoom();
   return true;
 }
@@ -322,6 +323,7 @@ function describeMembers({ cluster, history, operator }: HealedRun): string {
 
 /** Checks that all members at the same revision and with the same compaction have the same HashKV. */
 async function checkHashes({ clock, cluster, history, violations }: HealedRun): Promise<void> {
+  const { compactRevision } = cluster.model.latest;
   const hashes = cluster.running.map(async ({ name, member }) => ({
     name,
     result: await member?.state.store.hashKv(0),
@@ -336,6 +338,8 @@ async function checkHashes({ clock, cluster, history, violations }: HealedRun): 
   for (let ms = 0; ms < 1000 && !results; ms += 100) await passTime(clock, 100, violations);
   if (violations.first) return;
   if (!results) throw new Violation('HashKV', 'not answered within a second');
+  // An automatic compaction has come between. After the last power cut, nothing is left to compact.
+  if (cluster.model.latest.compactRevision !== compactRevision) return;
   const texts = results.map(
     ({ name, result }) => `${name}: ${result?.hash} of ${result?.hashRevision}/${result?.compactRevision}`,
   );
