@@ -162,6 +162,8 @@ export class RangeCursor {
   #fetch(state: StoreState, start: Uint8Array, account: Account, left: number): Promise<void> | undefined {
     return state.fetchVersions(start, this.#end, this.revision, {
       keysMax: Math.min(left, looksPerRead * rangeSliceKeys.max),
+      // A slice reads no more, and the pages of further ones would push theirs out of the cache.
+      versionsMax: rangeSliceKeys.max,
       bytesMax: rangeSliceBytes.max,
       withLatest: false,
       account,

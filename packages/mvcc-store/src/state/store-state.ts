@@ -27,7 +27,9 @@ const scratchKey = new Uint8Array(revisionKeyBytes);
 const reader = new RecordReader();
 
 interface VersionsWanted {
+  /** How many keys to look at, and how many versions to fetch of them. */
   readonly keysMax: number;
+  readonly versionsMax?: number;
   readonly bytesMax: number;
   readonly withLatest: boolean;
   readonly account: unknown;
@@ -144,7 +146,7 @@ export class StoreState {
     start: Uint8Array,
     end: Uint8Array | undefined,
     revision: number,
-    { keysMax, bytesMax, withLatest, account, isTransient = false }: VersionsWanted,
+    { keysMax, versionsMax = keysMax, bytesMax, withLatest, account, isTransient = false }: VersionsWanted,
   ): Promise<void> | undefined {
     const { entries } = this.index;
     const keys: Uint8Array[] = [];
@@ -154,9 +156,9 @@ export class StoreState {
       const key = withLatest || entries.main(entry) > revision ? this.storedKeyAt(entry, revision) : undefined;
       if (key !== undefined) {
         keys.push(key);
-        bytes += entries.valueBytes(entry);
+        bytes += entries.valueBytesAt(entry, entries.positionAt(entry, revision));
       }
-      return ++seen < keysMax && bytes <= bytesMax;
+      return ++seen < keysMax && keys.length < versionsMax && bytes <= bytesMax;
     });
     return keys.length > 0 ? this.backend.fetch('key', { keys, account, isTransient }) : undefined;
   }
