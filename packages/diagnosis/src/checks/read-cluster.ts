@@ -93,10 +93,18 @@ async function readMembers(
 ): Promise<ClusterView> {
   const gaps: Gap[] = [];
   const clusterId = hexId(list.header.cluster_id ?? '0');
+  const servingId = hexId(list.header.member_id ?? '0');
+  const listed = (list.members ?? []).map(listedMember);
+  // Through a tunnel or into a container, the members' loopback addresses are not ours. The one that responded shows it.
+  const isElsewhere = await isVacantAt(
+    source,
+    listed.find(({ id }) => id === servingId),
+  );
   const asked = await Promise.all(
-    (list.members ?? [])
-      .map(listedMember)
-      .map(async (member) => seceded.find(({ id }) => id === member.id) ?? withStatus(source, member, clusterId, gaps)),
+    listed.map(async (each) => {
+      const member = seceded.find(({ id }) => id === each.id) ?? (await withStatus(source, each, clusterId, gaps));
+      return isElsewhere ? { ...member, isVacant: false } : member;
+    }),
   );
   const probe = commitEntry(source, asked, gaps);
   const startOf = (member: MemberView) =>
@@ -115,7 +123,7 @@ async function readMembers(
   return {
     timeMs: Date.now(),
     clusterId,
-    servingId: hexId(list.header.member_id ?? '0'),
+    servingId,
     // Members that were never started have no name, and come last.
     members: members.sort((a, b) => Number(a.name === '') - Number(b.name === '') || a.name.localeCompare(b.name)),
     alarms: alarms ?? alarmsInStatus(members),
@@ -218,10 +226,14 @@ async function withStatus(
   } catch (error) {
     const isRefusing = isRefusal(error as Error);
     if (isRefusing) noteGap(gaps, 'the status', listed.id)(error as Error);
-    const urls = [...listed.clientUrls, ...listed.peerUrls];
-    const isVacant = urls.length > 0 && (await Promise.all(urls.map((url) => source.isVacant?.(url)))).every(Boolean);
+    const isVacant = await isVacantAt(source, listed);
     return { ...listed, status: undefined, error: (error as Error).message, isRefusing, isVacant };
   }
+}
+
+async function isVacantAt(source: ClusterSource, member: MemberView | undefined): Promise<boolean> {
+  const urls = member ? [...member.clientUrls, ...member.peerUrls] : [];
+  return urls.length > 0 && (await Promise.all(urls.map((url) => source.isVacant?.(url)))).every(Boolean);
 }
 
 async function withDetails(

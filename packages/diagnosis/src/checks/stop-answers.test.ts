@@ -10,6 +10,8 @@ interface Trouble {
   readonly isWalled?: boolean;
   /** Whether we ask on its machine. */
   readonly isHere?: boolean;
+  /** Whether it advertises a loopback address of another machine. */
+  readonly isTunnelled?: boolean;
   readonly isLeaderless?: boolean;
   readonly isLearner?: boolean;
   /** How many readings of its metrics lack the entry that the check commits. */
@@ -40,7 +42,8 @@ async function check(...troubles: Trouble[]) {
   const source: ClusterSource = {
     async call<Answer>(path: string, _request: object, id = '1') {
       const { isDown, isWalled, isLeaderless } = troubles[Number(id) - 1] ?? {};
-      if (isDown || isWalled) throw new Error('connection refused');
+      const isListing = path.endsWith('member/list') && troubles[Number(id) - 1]?.isTunnelled && id === '1';
+      if ((isDown || isWalled) && !isListing) throw new Error('connection refused');
       if (path === 'maintenance/alarm' && !commits) throw new Error('timed out');
       if (path === 'maintenance/alarm') raftIndex = '11';
       const build = troubles[Number(id) - 1]?.build;
@@ -70,7 +73,10 @@ async function check(...troubles: Trouble[]) {
       const synced = build ? syncs : `quorate_log_synced_index ${applied}`;
       return ['etcd_server_id 1', `etcd_server_proposals_applied_total ${applied}`, ...links, more, synced].join('\n');
     },
-    isVacant: async (url) => Boolean(troubles[Number(url)]?.isHere && troubles[Number(url)]?.isDown),
+    isVacant: async (url) => {
+      const { isHere, isDown, isTunnelled } = troubles[Number(url)] ?? {};
+      return Boolean(isTunnelled || (isHere && isDown));
+    },
     keyText: String,
     pause: async () => {},
   };
@@ -94,6 +100,7 @@ const problem = (check: string, peer_id?: string) => ({
 });
 const syncs = (count: number) => ({ build: '0.2.3', metrics: `etcd_disk_wal_fsync_duration_seconds_count ${count}` });
 const walled = { isWalled: true };
+const tunnelled = { isWalled: true, isTunnelled: true };
 const down = { isDown: true };
 const downHere = { isDown: true, isHere: true };
 const alone = { isLeaderless: true, unreached: [2, 3] };
@@ -122,6 +129,7 @@ it.each<[string, Trouble[], string, string[]]>([
   ['one runs 0.2, has applied the entry, and finishes no sync', [{}, {}, syncs(7)], 'nny', ['member-behind']],
   ['one runs 0.2 without syncs', [{}, {}, syncs(0)], '??y', []],
   ['two are down, which looks like a firewall', [alone, down, down], 'n??', ['member-down']],
+  ['only the list of members comes through a tunnel', [tunnelled, tunnelled, tunnelled], '???', ['member-down']],
   ['two are down, and we ask on the machine of one', [alone, downHere, down], 'nyy', ['member-down']],
   [
     'three of five are down, and we ask on the machine of one',
