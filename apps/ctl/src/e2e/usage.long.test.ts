@@ -92,7 +92,7 @@ it('a member, its snapshot and etcd give the same counts, and a user sees only r
 
 // etcd 3.6 shows its status, with its size, only to administrators.
 it.each(['3.6', '3.7'] as const)(
-  'reads a large etcd %s in a snapshot, and without one only if forced',
+  'reads a large etcd %s in a snapshot, and warns if it cannot',
   async (release) => {
     const flags = ['--bcrypt-cost=4', '--unsafe-no-fsync'];
     await using etcd = await MemberProcess.single({ kind: 'etcd', program: [realEtcdProgram('etcd', release)], flags });
@@ -108,21 +108,19 @@ it.each(['3.6', '3.7'] as const)(
     const history = 'revision 73: version 1\na\nrevision 74: deleted\nrevision 75: version 1\nb\n';
     expect(await run(etcd, 'history', 'own/state')).toMatchObject({ stdout: history });
     expect((await run(etcd, 'tree', '--depth=1')).stdout).toBe('.\n├── blobs/ (2)\n├── jobs/ (1)\n└── own/ (1)\n');
-    const refusal = (reason: string) => ({
-      code: 1,
-      stdout: '',
-      stderr: expect.stringMatching(`MiB.*${reason}.*\n.*--force`),
-    });
-    for (const name of ['usage', 'tree']) expect(await run(proxy, name)).toMatchObject(refusal('namespace'));
+    await client.kv.put('/registry/pods/a', 'x');
+    expect((await run(etcd, 'tree', '/registry')).stdout).toMatch(/^\/registry\/\n.*pods.*a\n$/s);
     expect(await (await fetch(`${etcd.endpoint}/metrics`)).text()).toMatch(/^etcd_debugging_mvcc_events_total 0$/m);
-    expect(await counts(proxy, '--force')).toMatchObject({ total: { keys: 1, prefixes: [{ name: 'own/' }] } });
+    const warning = (reason: string) => ({ code: 0, stderr: expect.stringMatching(`Warning: .*MiB.*${reason}`) });
+    for (const name of ['usage', 'tree']) expect(await run(proxy, name)).toMatchObject(warning('namespace'));
+    expect(await counts(proxy)).toMatchObject({ total: { keys: 1, prefixes: [{ name: 'own/' }] } });
     await addReader(etcd);
     const ann = '--user=ann:secret';
     expect(await run(etcd, 'tree', ann)).toMatchObject({ code: 0, stdout: expect.stringContaining('state') });
-    expect(await run(etcd, 'usage', ann)).toMatchObject(refusal('role root'));
-    expect(await run(etcd, 'history', 'jobs/own/state', ann)).toMatchObject(refusal('role root'));
-    expect(await counts(etcd, ann, '--force')).toMatchObject({ isPartial: true, total: { keys: 1 } });
-    expect((await run(etcd, 'history', 'jobs/own/state', ann, '--force')).stdout).toBe('revision 72: version 1\nx\n');
+    expect(await run(etcd, 'usage', ann)).toMatchObject(warning('role root'));
+    expect(await counts(etcd, ann)).toMatchObject({ isPartial: true, total: { keys: 1 } });
+    const read = { ...warning('role root'), stdout: 'revision 72: version 1\nx\n' };
+    expect(await run(etcd, 'history', 'jobs/own/state', ann)).toMatchObject(read);
   },
   120_000,
 );

@@ -1,6 +1,5 @@
 import { boolFlag, intFlag, stringFlag } from '../../arguments/flag-spec.ts';
 import type { CommandSpec } from '../../command-spec.ts';
-import { forceFlag } from '../usage/usage-command.ts';
 import type { UsageCounters } from '../usage/usage-counters.ts';
 
 /** Our own commands for people who look after keys. etcd's tools do not have them. */
@@ -21,7 +20,6 @@ export const keysCommands = (loadCounters?: () => Promise<UsageCounters>): reado
     flags: [
       intFlag('limit', 0, 'Show only this many of the latest changes'),
       boolFlag('diff', 'Show how each value differs from the one before'),
-      forceFlag,
       intFlag('restore', 0, 'Write the value that the key had at this revision'),
     ],
     completes: ['keys'],
@@ -57,7 +55,6 @@ export const keysCommands = (loadCounters?: () => Promise<UsageCounters>): reado
     short: 'Shows keys as a tree',
     flags: [
       intFlag('depth', 0, 'Show only this many levels, and how many keys are below (default: all levels)'),
-      forceFlag,
       stringFlag('separator', '/', 'What separates the levels in a key'),
     ],
     completes: ['keys'],

@@ -11,6 +11,9 @@ import type { UsageCounters } from '../usage/usage-counters.ts';
 import { keyTree, treeLines } from './key-tree.ts';
 import { missingKey } from './missing-key.ts';
 
+/** Prefixes that usually hold all keys. A narrow one is not worth a snapshot, and counting its keys stalls etcd too. */
+const wholeStore = /^(\/(registry\/?)?)?$/;
+
 /** `tree [prefix]` */
 export async function tree(context: CommandContext, loadCounters?: () => Promise<UsageCounters>): Promise<void> {
   const { args, flags, io } = context;
@@ -22,11 +25,11 @@ export async function tree(context: CommandContext, loadCounters?: () => Promise
   const { Range } = services['etcdserverpb.KV'];
   const wanted = prefix(Buffer.from(given));
   const read = async (range: KeyRange) => {
-    if (given === '' && range === wanted) {
+    if (wholeStore.test(given) && range === wanted) {
       // This fails for users who may read only some prefixes, which need no snapshot.
-      await cluster.read(Range, RangeRequest.create({ key: Uint8Array.of(0), countOnly: true }));
+      await cluster.read(Range, RangeRequest.create({ key: range.key, countOnly: true }));
       const copied = await inSnapshotIfLarge(context, cluster, loadCounters, (file) => file.keys());
-      if (copied) return copied;
+      if (copied) return copied.filter((key) => Buffer.from(key.subarray(0, given.length)).toString() === given);
     }
     return (await cluster.read(Range, RangeRequest.create({ ...range, keysOnly: true }))).kvs.map(({ key }) => key);
   };

@@ -2,7 +2,7 @@ import { formatBytes } from '@quorate/diagnosis/internal';
 import { services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
-import { CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
+import { isUnimplemented } from '../../ctl-error.ts';
 import type { SnapshotFile, UsageCounters } from './usage-counters.ts';
 
 /**
@@ -13,29 +13,33 @@ const watchedBytesMax = 64 * 1024 ** 2;
 
 /**
  * Reads a large etcd in a temporary snapshot. Resolves with undefined if the caller may read the
- * cluster itself: it runs Quorate, or it is small, or there is no snapshot and the user has passed `--force`.
- *
- * @throws {CtlError} if there is no harmless way
+ * cluster itself: it runs Quorate, or it is small. Without a snapshot, the caller may do so too, after a warning,
+ * because earlier releases did and scripts rely on it.
  */
 export async function inSnapshotIfLarge<Result extends object>(
-  { flags, io }: CommandContext,
+  { io }: CommandContext,
   cluster: Cluster,
   loadCounters: (() => Promise<UsageCounters>) | undefined,
   read: (file: SnapshotFile) => Result,
 ): Promise<Result | undefined> {
   const { Status } = services['quoratepb.Build'];
-  if (!(await cluster.read(Status, Status.request.create()).then(() => false, isUnimplemented))) return undefined;
+  const failure = await cluster.read(Status, Status.request.create()).then(
+    () => undefined,
+    (error: Error) => error,
+  );
+  // A busy etcd must not pass for Quorate.
+  if (failure && /deadline|timed out|Unavailable/i.test(failure.message)) throw failure;
+  if (!isUnimplemented(failure)) return undefined;
   const usedBytes = await usedBytesOf(cluster);
   if (usedBytes !== undefined && usedBytes <= watchedBytesMax) return undefined;
   const copied = await (await loadCounters?.())?.inSnapshot?.(await cluster.client(), io.interrupted, read);
   if (typeof copied === 'object') return copied;
-  if (flags.bool('force')) return undefined;
   const size = usedBytes === undefined ? 'does not tell its size' : `has ${formatBytes(usedBytes)}`;
-  throw new CtlError(
-    exitCode.error,
-    `this etcd ${size}, and its writes would wait while this command reads it. A snapshot would spare it, but ${copied ?? 'this program cannot read one'}`,
-    'If its clients can bear pauses of seconds, in which leases may expire, add --force.',
+  const reason = copied ?? 'this program cannot read one';
+  io.stderr.write(
+    `Warning: this etcd ${size}, and its writes may wait while this command reads it. A snapshot would spare it, but ${reason}.\n`,
   );
+  return undefined;
 }
 
 /** Some versions of etcd show their status only to administrators, but their metrics to everybody. */

@@ -1,12 +1,6 @@
-import { boolFlag, intFlag, stringFlag } from '../../arguments/flag-spec.ts';
+import { intFlag, stringFlag } from '../../arguments/flag-spec.ts';
 import type { CommandSpec } from '../../command-spec.ts';
 import type { UsageCounters } from './usage-counters.ts';
-
-/** For the commands that read all of etcd's keys or history. */
-export const forceFlag = boolFlag(
-  'force',
-  'If no snapshot can be taken, read an etcd of more than 64 MiB directly, although that stalls its writes',
-);
 
 export function usageCommand(loadCounters: () => Promise<UsageCounters>): CommandSpec {
   return {
@@ -24,7 +18,6 @@ export function usageCommand(loadCounters: () => Promise<UsageCounters>): Comman
     ].join('\n'),
     flags: [
       stringFlag('file', '', 'Count in this snapshot, or in a data directory that is not in use, instead of a cluster'),
-      forceFlag,
       intFlag('limit', 10, 'Show this many prefixes and keys, at most 100'),
       stringFlag('separator', '/', 'The character that separates the levels in a key'),
     ],
