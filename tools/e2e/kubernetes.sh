@@ -2,7 +2,7 @@
 # The control plane of Kubernetes keeps its promises while the members of its cluster are killed and frozen. Then an
 # object of each kind is read from the store and edited there, and a deleted namespace is recovered from a backup.
 # With the arguments `shadow RELEASE`, the control plane runs on that etcd instead, beside a shadow. With `events`,
-# 10,000 Events expire.
+# 10,000 Events expire. With `split`, Events, Leases and Pods move to clusters of their own.
 # Takes its programs from PATH, or from conda-forge if there is micromamba. Says so when it cannot run.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -27,8 +27,8 @@ fi
 run() { node --conditions=@quorate/source "tools/e2e/src/kubernetes/$1.ts" "$programs" "${@:2}"; }
 if [ "${1:-}" = shadow ]; then
   run shadow "$work" "${2:-3.6}"
-elif [ "${1:-}" = events ]; then
-  run events "$work"
+elif [ "${1:-}" = events ] || [ "${1:-}" = split ]; then
+  run "$1" "$work"
 else
   for name in main objects lost-namespace; do run $name "$work"; done
 fi

@@ -110,8 +110,8 @@ export class ControlPlane {
     return plane;
   }
 
-  startApiServer(): void {
-    this.#spawn('kube-apiserver', this.#apiServerFlags);
+  startApiServer(moreFlags: readonly string[] = []): void {
+    this.#spawn('kube-apiserver', [...this.#apiServerFlags, ...moreFlags]);
   }
 
   /** Kills the API server. Resolves once it has ended. */

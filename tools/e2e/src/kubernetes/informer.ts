@@ -17,6 +17,9 @@ export class Informer {
   readonly objects = new Map<string, string>();
   /** How often it had to list everything again. */
   lists = 0;
+  /** Each time that a list or an event had a lower version than one before it. */
+  readonly stepsBack: string[] = [];
+  #version = '0';
   readonly #url: string;
   readonly #aborted = new AbortController();
 
@@ -50,27 +53,38 @@ export class Informer {
         this.lists++;
         this.objects.clear();
         for (const item of items) this.objects.set(nameOf(item), item.metadata.resourceVersion);
-        await this.#watch(metadata.resourceVersion);
+        this.#advance(metadata.resourceVersion);
+        await this.#watch();
       } catch {
         await wait(200);
       }
     }
   }
 
-  /** Returns when the API server no longer has the changes after the last version. */
-  async #watch(from: string): Promise<void> {
+  /** Resumes after an outage, as client-go does. Returns when the API server lacks the changes after the last version. */
+  async #watch(): Promise<void> {
     const { signal } = this.#aborted;
-    for (let version = from; !signal.aborted; ) {
-      const response = await fetch(`${this.#url}?watch=1&resourceVersion=${version}`, { signal });
-      if (!response.ok || response.body === null) return;
-      for await (const line of createInterface({ input: Readable.fromWeb(response.body) })) {
-        const { type, object } = JSON.parse(line) as { readonly type: string; readonly object: Item };
-        if (type === 'ERROR') return;
-        version = object.metadata.resourceVersion;
-        if (type === 'DELETED') this.objects.delete(nameOf(object));
-        else this.objects.set(nameOf(object), version);
+    for (; !signal.aborted; await wait(200)) {
+      try {
+        const response = await fetch(`${this.#url}?watch=1&resourceVersion=${this.#version}`, { signal });
+        if (response.status === 410) return;
+        if (!response.ok || response.body === null) continue;
+        for await (const line of createInterface({ input: Readable.fromWeb(response.body) })) {
+          const { type, object } = JSON.parse(line) as { readonly type: string; readonly object: Item };
+          if (type === 'ERROR') return;
+          this.#advance(object.metadata.resourceVersion);
+          if (type === 'DELETED') this.objects.delete(nameOf(object));
+          else this.objects.set(nameOf(object), this.#version);
+        }
+      } catch {
+        // The API server is away.
       }
     }
+  }
+
+  #advance(version: string): void {
+    if (Number(version) < Number(this.#version)) this.stepsBack.push(`from ${this.#version} to ${version}`);
+    this.#version = version;
   }
 
   async #list(): Promise<List> {
