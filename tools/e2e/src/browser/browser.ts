@@ -43,7 +43,8 @@ export async function openConsole(
   { isNarrow = false, scheme = 'light' }: WindowOptions = {},
 ): Promise<ConsoleWindow> {
   const viewport = isNarrow ? { width: 390, height: 780 } : { width: 1280, height: 800 };
-  const browser = await startBrowser();
+  await using opened = new AsyncDisposableStack();
+  const browser = opened.use(await startBrowser());
   const context = await browser.newContext({ viewport, colorScheme: scheme, acceptDownloads: true });
   const page = await context.newPage();
   page.setDefaultTimeout(20_000);
@@ -62,7 +63,14 @@ export async function openConsole(
     if (!request.url().startsWith(endpoint) && !request.url().startsWith('blob:')) complaints.push(request.url());
   });
   await page.goto(`${endpoint}/console/#/${place}`);
+  opened.move();
   return { page, complaints, [Symbol.asyncDispose]: () => browser.close() };
+}
+
+/** Opens the menu of a member, or of `the cluster`, and chooses an item. */
+export async function choose(page: Page, owner: string, item: string): Promise<void> {
+  await page.getByRole('button', { name: `Actions for ${owner}`, exact: true }).click();
+  await page.getByRole('menuitem', { name: item, exact: true }).click();
 }
 
 /** Describes the accessibility problems that axe finds on a page in its current state. */
