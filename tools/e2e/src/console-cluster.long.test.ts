@@ -1,15 +1,21 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { accessibilityProblems, hasBrowser, openConsole } from './browser/browser.ts';
+import { accessibilityProblems, choose, hasBrowser, openConsole } from './browser/browser.ts';
 import { gateway, put } from './browser/gateway.ts';
 import { change, removeMember } from './cluster/membership.ts';
 import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
+import { inRepository } from './programs/repository.ts';
 
-/** Clicks a button, and confirms the dialog that it opens. Resolves with the dialog's text. */
-async function act(page: Page, opener: string, action: string, rowName?: string): Promise<string> {
-  const within = rowName === undefined ? page : rowOf(page, rowName);
-  await within.getByRole('button', { name: opener, exact: true }).click();
+/** Chooses an item in a menu, and confirms the dialog that it opens. Resolves with the dialog's text. */
+async function act(page: Page, owner: string, item: string, action = item): Promise<string> {
+  await choose(page, owner, item);
+  return confirm(page, action);
+}
+
+async function confirm(page: Page, action: string): Promise<string> {
   const dialog = page.getByRole('dialog');
   const text = (await dialog.textContent()) ?? '';
   await dialog.getByRole('button', { name: action, exact: true }).click();
@@ -30,6 +36,59 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     for (let i = 0; i < 20; i++) await put(endpoint, '/counter', String(i));
   });
   afterAll(() => cluster?.[Symbol.asyncDispose]());
+
+  it('has menus that work with the keyboard, and mentions no way back in a cluster that it has founded', async () => {
+    await using window = await openConsole(endpoint, 'cluster');
+    const { page, complaints } = window;
+    const focused = 'document.activeElement.ariaLabel ?? document.activeElement.textContent';
+    const after = async (...keys: string[]) => {
+      for (const key of keys) await page.keyboard.press(key);
+      return () => page.evaluate(focused);
+    };
+    await page.getByRole('button', { name: 'Actions for m2' }).focus();
+    expect(await page.getByText('Remove').count()).toBe(0);
+    await expect.poll(await after('Enter')).toBe('Save a snapshot');
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await expect.poll(await after('ArrowUp')).toBe('Remove');
+    await expect.poll(await after('ArrowDown', 'End', 'ArrowUp')).toBe('Defragment');
+    await expect.poll(await after('Escape')).toBe('Actions for m2');
+    await expect.poll(await after('ArrowUp')).toBe('Remove');
+    await page.keyboard.press('Enter');
+    await page.getByRole('dialog', { name: 'Remove m2?' }).waitFor();
+    await expect.poll(await after('Escape')).toBe('Actions for m2');
+    await expect.poll(await after('Space')).toBe('Save a snapshot');
+    await expect.poll(await after('Tab')).toBe('Actions for m3');
+    expect(await page.getByRole('menu').count()).toBe(0);
+
+    expect(await page.getByText('The cluster version is 3.7.').textContent()).not.toContain('way back');
+    expect(complaints).toEqual([]);
+  });
+
+  it('says who can be stopped as doctor does, and nothing from an old view', async () => {
+    await using window = await openConsole(endpoint, 'cluster');
+    const { page } = window;
+    const answers = () => page.locator('[data-label="Can stop"]').allTextContents();
+    const patience = { timeout: 30_000 };
+    await expect.poll(answers, patience).toEqual(['Yes', 'Yes', 'Yes']);
+    const third = cluster.members[2] as MemberProcess;
+    await third.stop('SIGTERM');
+    await expect.poll(answers, patience).toEqual(['No', 'No', 'Yes']);
+    await page.getByRole('region', { name: 'Status' }).getByText('Only m3 can be stopped now').waitFor();
+    const asked = ['doctor', '--can-stop=m1', `--endpoints=${endpoint}`];
+    await expect(promisify(execFile)(inRepository('bin/quoratectl'), asked)).rejects.toMatchObject({ code: 1 });
+    third.restart();
+    await third.ready();
+    await expect.poll(answers, patience).toEqual(['Yes', 'Yes', 'Yes']);
+
+    // The page returns from a minute elsewhere, and its first refresh gets no response.
+    await page.getByRole('link', { name: 'Leases' }).click();
+    await page.getByRole('heading', { name: 'Leases', level: 1 }).waitFor();
+    await page.route('**/v3/cluster/member/list', () => {});
+    await page.clock.setSystemTime(Date.now() + 60_000);
+    await page.getByRole('link', { name: 'Cluster' }).click();
+    expect(await rowOf(page, 'm1').locator('[data-label="Can stop"]').textContent()).toBe('Unknown');
+    await page.getByText('Out of date').waitFor();
+  });
 
   it('says when the member that serves the page is gone, and leads to the others', async () => {
     await using window = await openConsole(endpoint, 'keys?key=/counter');
@@ -59,15 +118,22 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     await page.getByLabel('Peer URL').fill(` ${added.peerUrl} `);
     await page.getByRole('dialog').getByRole('button', { name: 'Add' }).click();
     await page.getByText('The member was added.').waitFor();
-    await page.getByText('was added, but never started.').waitFor();
+    const finding = page.locator('details', { hasText: 'was added, but never started.' });
+    const flags = finding.locator('code', { hasText: /^--initial-cluster-state existing .* --initial-advertise-peer/ });
+    await finding.locator('summary').focus();
+    expect(await flags.isVisible()).toBe(false);
+    await page.keyboard.press('Enter');
+    await flags.waitFor();
+    await page.keyboard.press('Tab');
+    expect(await page.evaluate('document.activeElement.textContent')).toBe('Copy');
     await page.getByText('Learner, never started').waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
     added.start([...cluster.members, added], 'existing');
     await added.ready();
     await rowOf(page, 'm4').getByText('Learner', { exact: true }).waitFor();
-    expect(await act(page, 'Promote', 'Promote', 'm4')).toContain('Then 4 members vote, and 1 of them may fail.');
+    expect(await act(page, 'm4', 'Promote')).toContain('Then 4 members vote, and 1 of them may fail.');
     await page.getByText('m4 is a voting member.').waitFor();
-    expect(await act(page, 'Remove', 'Remove', 'm4')).toContain('Then 3 members vote, and 1 of them may fail.');
+    expect(await act(page, 'm4', 'Remove')).toContain('Then 3 members vote, and 1 of them may fail.');
     await page.getByText('m4 was removed from the cluster.').waitFor();
     await rowOf(page, 'm4').waitFor({ state: 'detached' });
     expect(complaints).toEqual([]);
@@ -79,19 +145,21 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     const lost = cluster.members[2] as MemberProcess;
     await lost.stop('SIGKILL');
     await lost.wipe();
-    await rowOf(page, 'm3').getByRole('button', { name: 'Replace' }).click();
-    const confirm = page.getByRole('dialog').getByRole('button', { name: 'Replace' });
+    await choose(page, 'm3', 'Replace');
+    const replace = page.getByRole('dialog').getByRole('button', { name: 'Replace' });
     // The cluster refuses until the others have been connected for five seconds.
     await vi.waitFor(
       async () => {
-        if (await confirm.isVisible()) await confirm.click({ timeout: 1000 });
+        if (await replace.isVisible()) await replace.click({ timeout: 1000 });
         await page.getByText('m3 was replaced, and waits to be started').waitFor({ timeout: 1000 });
       },
       { timeout: 60_000 },
     );
     lost.restart();
     await lost.log.waitFor('promoting it', 60_000);
-    await rowOf(page, 'm3').getByRole('button', { name: 'Make leader' }).waitFor();
+    await rowOf(page, 'm3')
+      .getByText(/^(Follower|Leader)$/)
+      .waitFor();
   });
 
   it('deletes the history, and says when a member has been defragmented', async () => {
@@ -100,9 +168,9 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     await rowOf(page, 'm2')
       .getByText(/^Quorate \d\S+ \([\da-f]{8}/)
       .waitFor();
-    await act(page, 'Compact history', 'Compact');
+    await act(page, 'the cluster', 'Compact history', 'Compact');
     await page.getByText(/^The history before revision \d+ has been deleted/).waitFor();
-    await act(page, 'Defragment', 'Defragment', 'm2');
+    await act(page, 'm2', 'Defragment');
     await page.getByText(/^m2 has been defragmented in .* became/).waitFor();
     expect(complaints).toEqual([]);
   });
@@ -112,8 +180,10 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     await gateway(endpoint, 'maintenance/alarm', { action: 'ACTIVATE', memberID: member_id, alarm: 'NOSPACE' });
     await using window = await openConsole(endpoint, 'cluster');
     const { page, complaints } = window;
+    await page.getByText('All writes are rejected').click();
     await page.getByText(`quoratectl --endpoints ${endpoint} alarm disarm`).waitFor();
-    await act(page, 'Clear the alarm', 'Clear the alarm');
+    await page.getByRole('button', { name: 'Clear the alarm' }).click();
+    await confirm(page, 'Clear the alarm');
     await page.getByText('The alarm NOSPACE was cleared.').waitFor();
     await put(endpoint, '/counter', 'writable');
     expect(complaints).toEqual([]);
@@ -132,9 +202,11 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     await using window = await openConsole(endpoint, 'cluster');
     const { page } = window;
     await page.setViewportSize({ width: 768, height: 900 });
-    for (const button of await page.getByRole('button', { name: 'Remove' }).all()) {
-      const box = await button.boundingBox();
-      expect((box?.x ?? 0) + (box?.width ?? 1000)).toBeLessThanOrEqual(768);
+    for (const name of ['m1', 'm2', 'm3']) {
+      await page.getByRole('button', { name: `Actions for ${name}` }).click();
+      const { x = -1, width = 0 } = (await page.getByRole('menu').boundingBox()) ?? {};
+      expect([x >= 0, x + width <= 768]).toEqual([true, true]);
+      await page.keyboard.press('Escape');
     }
     expect(await page.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
   });

@@ -103,6 +103,7 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
     await button(page, 'Grant').click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     expect(await gateway(member.endpoint, 'auth/user/get', { name: 'ada' })).toMatchObject({ roles: ['ops '] });
+    await page.getByRole('rowheader', { name: 'ops\\x20', exact: true }).waitFor();
   });
 
   it('keeps every character, however quickly it is typed', async () => {

@@ -91,7 +91,7 @@ describe.runIf(hasBrowser)('a user with few rights', () => {
     expect(await accessibilityProblems(page)).toEqual([]);
     await page.goto(`${member.endpoint}/console/#/cluster`);
     await page.getByText('Leader', { exact: true }).waitFor();
-    for (const name of ['Defragment', 'Snapshot', 'Add member']) expect(await button(name).count()).toBe(0);
+    expect(await page.getByRole('button', { name: /^Actions for|^Add member/ }).count()).toBe(0);
 
     await button('Log out').click();
     await page.getByLabel('User').fill('joan');

@@ -5,6 +5,7 @@ import { realEtcdProgram } from '@quorate/real-etcd';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   accessibilityProblems,
+  choose,
   hasBrowser,
   openConsole,
   picture,
@@ -38,25 +39,22 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
   it('shows the members, moves the leader, defragments, and saves a snapshot that etcdutl reads', async () => {
     await using window = await openConsole(endpoint, 'cluster');
     const { page, complaints } = window;
-    await page.getByText(/every member is responding/i).waitFor();
+    await page.getByText('3 of 3 members responding').waitFor();
     const leader = page.getByRole('row').filter({ has: page.getByText('Leader', { exact: true }) });
     const before = await leader.getByRole('rowheader').textContent();
     const other = page.getByRole('row').filter({ hasText: 'Follower' }).first();
     const wanted = await other.getByRole('rowheader').textContent();
     expect(wanted).not.toBe(before);
-    await other.getByRole('button', { name: 'Make leader' }).click();
+    await choose(page, wanted?.split(' ')[0] ?? '', 'Make leader');
     await page.getByRole('dialog').getByRole('button', { name: 'Make leader' }).click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     await expect.poll(() => leader.getByRole('rowheader').textContent(), patience).toBe(wanted);
 
-    await other.getByRole('button', { name: 'Defragment' }).click();
+    await choose(page, before?.split(' ')[0] ?? '', 'Defragment');
     await page.getByRole('dialog').getByRole('button', { name: 'Defragment' }).click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });
 
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      other.getByRole('button', { name: 'Snapshot' }).click(),
-    ]);
+    const [download] = await Promise.all([page.waitForEvent('download'), choose(page, 'm2', 'Save a snapshot')]);
     const status = spawnSync(realEtcdProgram('etcdutl', '3.5'), ['snapshot', 'status', await download.path()]);
     expect(status.stderr.toString()).toBe('');
     expect(status.stdout.toString()).toMatch(/^[0-9a-f]+, \d+, \d+, /);
@@ -66,14 +64,14 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
   it('reports a member that is down, and its return', async () => {
     await using window = await openConsole(endpoint, 'cluster');
     const { page, complaints } = window;
-    await page.getByText(/every member is responding/i).waitFor();
+    await page.getByText('3 of 3 members responding').waitFor();
     const [, , third] = cluster.members;
     await third?.stop('SIGKILL');
     await page.getByText('m3 is not responding. If one more fails, writes will stop.').waitFor();
     await put(endpoint, '/while-down', 'still written');
     third?.restart();
     await third?.ready();
-    await page.getByText(/every member is responding/i).waitFor();
+    await page.getByText('3 of 3 members responding').waitFor();
     // Only the screenshot needs data in the charts.
     for (let i = 0; takesPictures && i < 1000; i++) {
       const [chosen = endpoint] = cluster.endpoints.slice(i % 3);

@@ -19,6 +19,10 @@ class Finding {
   readonly condition: ConditionName | undefined;
   /** What was seen, followed by the catalogue's advice. */
   readonly text: string;
+  /** The start of `text` that only states facts. It may be empty. */
+  readonly seen: string;
+  /** The flags to copy from `text`, if the advice has a list of them. */
+  readonly flags: string | undefined;
   /** A shell command that helps. */
   readonly command: string | undefined;
   /** The alarm that was raised, if that is the problem; one of them, if several members have raised it. */
@@ -32,6 +36,8 @@ class Finding {
     this.condition = first && conditionOf(first);
     const consequence = this.condition && first === this.condition && conditions[this.condition].consequence;
     this.text = [seen, consequence, adviceOf(...steps)].filter(Boolean).join(' ');
+    this.seen = seen;
+    [this.flags] = steps.flatMap((step) => (typeof step === 'object' && 'flags' in step ? [step.flags] : []));
     this.command = command;
     this.alarm = alarm;
   }

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { ChartName } from '../../measurements/measurement.ts';
+import { nameText } from '../gateway/visible-text.ts';
 import { formatTime } from '../parts/format.ts';
 import { axisTop } from './axis-top.ts';
 import { linePaths } from './line-paths.ts';
@@ -83,7 +84,7 @@ export function Chart({ title, name, moments, members, format, unit }: ChartProp
           return (
             <li key={id}>
               <span class={`swatch line-${index % 5}`} />
-              {memberName} <b>{value === undefined ? '–' : format(value)}</b>
+              {nameText(memberName)} <b>{value === undefined ? '–' : format(value)}</b>
             </li>
           );
         })}

@@ -1,44 +1,35 @@
-import {
-  agreementOf,
-  findingsOf,
-  formatShare,
-  isInCluster,
-  stopAnswersOf,
-  wayBackOf,
-} from '@quorate/diagnosis/internal';
+import { findingsOf } from '@quorate/diagnosis/internal';
 import { useState } from 'preact/hooks';
 import { hasRequestTimes } from '../../measurements/measurement.ts';
 import { lostSinceMs } from '../gateway/connection.ts';
-import { visibleText } from '../gateway/visible-text.ts';
+import { nameText } from '../gateway/visible-text.ts';
 import { formatBytes, formatCount, formatMs, formatTime } from '../parts/format.ts';
-import { CardTable, Command, Loading, Problem } from '../parts/parts.tsx';
+import { Loading, Problem } from '../parts/parts.tsx';
 import { useInterval } from '../shell/use-interval.ts';
-import { mayAdminister } from '../users/own-rights.ts';
 import { Chart } from './chart.tsx';
-import {
-  type Alarm,
-  type ClusterView,
-  cluster,
-  clusterError,
-  leaderOf,
-  type MemberView,
-  refreshCluster,
-} from './cluster-state.ts';
-import { Compact, Disarm } from './history-actions.tsx';
+import { type ClusterView, cluster, clusterError, refreshCluster } from './cluster-state.ts';
+import { Findings } from './findings.tsx';
 import { measure, moments, recentValue } from './measurements.ts';
-import { MemberActions } from './member-actions.tsx';
-import { AddMember } from './membership.tsx';
+import { Members } from './members.tsx';
 import { spanMsMax } from './moments.ts';
 import { NoticeView } from './notice.tsx';
-import { snapshotProgress } from './snapshot.ts';
+import { StatusLine } from './status-line.tsx';
+import { stopOutlookOf } from './stop-outlook.ts';
 
 const refreshMs = 2_000;
 const measureMs = 4_000;
+
+/** An older view, as after a time on another page or tab, gives no answers. Faults can make a refresh take 15 s. */
+const viewAgeMsMax = 20_000;
 
 export function ClusterPage() {
   const view = cluster.value;
   useInterval((signal) => refreshCluster(signal), refreshMs);
   useInterval(measure, measureMs);
+  const isOld = () => Date.now() - (cluster.peek()?.timeMs ?? 0) > viewAgeMsMax;
+  // Draws the page again when the view grows old.
+  const [, noteAge] = useState(false);
+  useInterval(() => noteAge(isOld()), 1_000);
   // The shell already says so, and what to do.
   const isLost = lostSinceMs.value !== undefined;
   if (view === undefined) {
@@ -49,205 +40,26 @@ export function ClusterPage() {
       <Loading what="the cluster" />
     );
   }
+  const isCurrent = !clusterError.value && !isLost && !isOld();
+  const findings = findingsOf(view, (memberId) => recentValue(memberId, 'logSync'));
+  const stop = isCurrent ? stopOutlookOf(view) : undefined;
   return (
     <>
-      <h1>Cluster</h1>
-      {clusterError.value && !isLost && (
-        <>
-          <Problem error={clusterError.value} />
-          <p class="finding warning">What you see is from {formatTime(new Date(view.timeMs))}.</p>
-        </>
-      )}
-      <NoticeView />
-      {!clusterError.value && !isLost && <Findings view={view} />}
-      <Members view={view} />
-      <Charts view={view} />
-    </>
-  );
-}
-
-function Findings({ view }: { readonly view: ClusterView }) {
-  const [cleared, setCleared] = useState<Alarm>();
-  const findings = findingsOf(view, (memberId) => recentValue(memberId, 'logSync'));
-  const isWell = findings.every(({ level }) => level === 'note');
-  const responding = view.members.length === 1 ? 'the member is responding' : 'every member is responding';
-  const summary = `${responding}, and there are no alarms.`;
-  return (
-    <section aria-label="Status" class="findings">
-      <p class="finding note">
-        <span>{visibleText(stopAnswersOf(view).text)}</span>
-      </p>
-      {isWell && (
-        <p class="finding well">
-          <span>
-            {findings.length === 0
-              ? `All is well: ${summary}`
-              : `${summary.charAt(0).toUpperCase()}${summary.slice(1)}`}
-          </span>
+      <h1 class="unseen">Cluster</h1>
+      {clusterError.value && !isLost && <Problem error={clusterError.value} />}
+      {stop ? (
+        <StatusLine view={view} findings={findings} stopText={stop.text} />
+      ) : (
+        <p class="status">
+          <b class="headline">Out of date</b>
+          <span>What you see is from {formatTime(new Date(view.timeMs))}.</span>
         </p>
       )}
-      {findings.map(({ level, text, command, alarm }) => (
-        <div key={text} class={`finding ${level}`}>
-          <span>{visibleText(text)}</span>
-          {command && <Command>{command}</Command>}
-          {alarm && mayAdminister() && (
-            <button type="button" onClick={() => setCleared(alarm)}>
-              Clear the alarm
-            </button>
-          )}
-        </div>
-      ))}
-      {cleared && <Disarm alarm={cleared} view={view} onClose={() => setCleared(undefined)} />}
-    </section>
-  );
-}
-
-function Members({ view }: { readonly view: ClusterView }) {
-  const [error, setError] = useState<Error>();
-  const [asked, setAsked] = useState<'add' | 'compact'>();
-  const leader = leaderOf(view.members);
-  const agreement = agreementOf(view);
-  const wayBack = wayBackOf(view);
-  const close = () => setAsked(undefined);
-  return (
-    <section>
-      <div class="heading">
-        <h2>Members</h2>
-        {mayAdminister() && (
-          <>
-            <button type="button" class="quiet" onClick={() => setAsked('add')}>
-              Add member
-            </button>
-            <button type="button" class="quiet" onClick={() => setAsked('compact')}>
-              Compact history
-            </button>
-          </>
-        )}
-      </div>
-      {asked === 'add' && <AddMember view={view} onClose={close} />}
-      {asked === 'compact' && <Compact view={view} onClose={close} />}
-      {error && <Problem error={error} />}
-      <SnapshotProgressBar />
-      {agreement && <p class="muted">{visibleText(agreement.text)}</p>}
-      {wayBack && <p class="muted">{wayBack.text}</p>}
-      <CardTable
-        headings={
-          <>
-            <th>Member</th>
-            <th>Role</th>
-            <th>Version</th>
-            <th class="number">Term</th>
-            <th class="number">Applied</th>
-            <th>Database</th>
-            <th class="number">Response time</th>
-          </>
-        }
-      >
-        {view.members.map((member) => (
-          <tr key={member.id} class={member.status ? '' : 'silent'}>
-            <th scope="row">
-              <b>{member.name || 'New member'}</b>
-              <span class="muted mono">{member.id}</span>
-              <span class="muted">{member.clientUrls.join(' ') || member.peerUrls.join(' ')}</span>
-            </th>
-            <MemberStatusCells member={member} view={view} isLeader={leader?.id === member.id} />
-            <td class="last">
-              <MemberActions member={member} view={view} onError={setError} />
-            </td>
-          </tr>
-        ))}
-      </CardTable>
-    </section>
-  );
-}
-
-function MemberStatusCells({
-  member,
-  view,
-  isLeader,
-}: {
-  readonly member: MemberView;
-  readonly view: ClusterView;
-  readonly isLeader: boolean;
-}) {
-  const { status, error, isLearner, name } = member;
-  if (status === undefined) {
-    return (
-      <td colSpan={6} class="reason">
-        {name === '' ? (
-          <span class="badge warning">{isLearner ? 'Learner, never started' : 'Never started'}</span>
-        ) : (
-          <>
-            {isInCluster(member, view) ? (
-              <span class="badge warning">Connected, status unknown</span>
-            ) : (
-              <span class="badge critical">No response</span>
-            )}{' '}
-            {error}
-          </>
-        )}
-      </td>
-    );
-  }
-  const { sizeBytes, usedBytes, quotaBytes } = status;
-  return (
-    <>
-      <td>
-        <span class={`badge ${isLeader ? 'accent' : ''}`}>
-          {isLeader ? 'Leader' : isLearner ? 'Learner' : 'Follower'}
-        </span>
-      </td>
-      <td data-label="Version">
-        <span>
-          {status.version}
-          {status.build !== undefined && <span class="muted build">Quorate {status.build}</span>}
-        </span>
-      </td>
-      <td data-label="Term" class="number">
-        {formatCount(status.term)}
-      </td>
-      <td data-label="Applied" class="number">
-        {formatCount(status.appliedIndex)}
-      </td>
-      <td data-label="Database">
-        <span>
-          {formatBytes(sizeBytes)}{' '}
-          <span class="muted">
-            {quotaBytes ? `of ${formatBytes(quotaBytes)} quota, ` : ''}
-            {formatBytes(usedBytes)} in use
-          </span>
-        </span>
-        {quotaBytes !== undefined && quotaBytes > 0 && (
-          <meter
-            min={0}
-            max={quotaBytes}
-            high={quotaBytes * 0.8}
-            value={sizeBytes}
-            title={`Quota ${formatBytes(quotaBytes)}`}
-          >
-            {formatShare(sizeBytes / quotaBytes)} of the quota
-          </meter>
-        )}
-      </td>
-      <td data-label="Response time" class="number">
-        {formatMs(status.answeredMs)}
-      </td>
+      <NoticeView />
+      <Members view={view} stop={stop} />
+      <Findings view={view} findings={findings} />
+      <Charts view={view} />
     </>
-  );
-}
-
-function SnapshotProgressBar() {
-  const progress = snapshotProgress.value;
-  if (progress === undefined) return null;
-  const { receivedBytes, totalBytes, cancel } = progress;
-  return (
-    <p class="progress" role="status">
-      Saving a snapshot: {formatBytes(receivedBytes)} of {formatBytes(totalBytes)}
-      <progress aria-label="Snapshot" max={totalBytes || 1} value={receivedBytes} />
-      <button type="button" class="quiet" onClick={cancel}>
-        Cancel
-      </button>
-    </p>
   );
 }
 
@@ -299,8 +111,8 @@ function Charts({ view }: { readonly view: ClusterView }) {
       </div>
       {untimed.length > 0 && (
         <p class="muted">
-          The latency of requests is not measured at {visibleText(untimed.map(({ name }) => name).join(', '))}. Before
-          3.7, etcd needs <code>--metrics=extensive</code> for that.
+          The latency of requests is not measured at {untimed.map(({ name }) => nameText(name)).join(', ')}. Before 3.7,
+          etcd needs <code>--metrics=extensive</code> for that.
         </p>
       )}
       {hasPause && <p class="muted">Dashed lines span a time when this page was not in view.</p>}

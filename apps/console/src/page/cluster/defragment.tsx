@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { call } from '../gateway/call.ts';
+import { nameText } from '../gateway/visible-text.ts';
 import { formatBytes, formatDuration, formatMs } from '../parts/format.ts';
 import { Confirm } from '../parts/parts.tsx';
 import { useInterval } from '../shell/use-interval.ts';
@@ -19,13 +20,18 @@ export function Defragment({ member, onClose }: MemberActionProps) {
       await refreshCluster();
       const after = cluster.value?.members.find(({ id }) => id === member.id)?.status?.sizeBytes;
       const sizes = after === undefined ? '' : `: ${formatBytes(sizeBytes)} became ${formatBytes(after)}`;
-      notice.value = `${member.name} has been defragmented in ${formatMs(tookMs)}${sizes}.`;
+      notice.value = `${nameText(member.name)} has been defragmented in ${formatMs(tookMs)}${sizes}.`;
     } finally {
       setStartMs(undefined);
     }
   };
   return (
-    <Confirm title={`Defragment ${member.name}?`} action="Defragment" onClose={onClose} onConfirm={defragment}>
+    <Confirm
+      title={`Defragment ${nameText(member.name)}?`}
+      action="Defragment"
+      onClose={onClose}
+      onConfirm={defragment}
+    >
       <p>
         Rewrites the database without its free space: {formatBytes(sizeBytes)} become about {formatBytes(usedBytes)}.
         etcd does not respond in the meantime, Quorate does. Defragment one member at a time, the leader last.

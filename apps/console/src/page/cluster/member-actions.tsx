@@ -1,7 +1,9 @@
 import { damageOf, isInCluster } from '@quorate/diagnosis/internal';
 import { useState } from 'preact/hooks';
+import { nameText } from '../gateway/visible-text.ts';
+import { Menu } from '../parts/menu.tsx';
 import { mayAdminister, ownRights } from '../users/own-rights.ts';
-import { type ClusterView, leaderOf, type MemberView } from './cluster-state.ts';
+import { type ClusterView, leaderOf, type MemberView, nameOf } from './cluster-state.ts';
 import { Defragment } from './defragment.tsx';
 import { type MemberActionProps, MoveLeader, PromoteMember, RemoveMember, ReplaceMember } from './membership.tsx';
 import { saveSnapshot, snapshotProgress } from './snapshot.ts';
@@ -45,25 +47,19 @@ export function MemberActions({
     const stamp = new Date().toISOString().slice(0, 19).replaceAll(':', '-');
     saveSnapshot(member.id, `${member.name}-${stamp}.db`).catch(onError);
   };
+  const maySave = member.status && !damageOf(member) && ownRights.value?.isAdmin && !snapshotProgress.value;
+  const items = [
+    ...(maySave ? [{ label: 'Save a snapshot', onSelect: save }] : []),
+    ...(mayAdminister() ? changesFor(member, view) : []).map((name) => ({
+      label: questions[name].label,
+      isDangerous: name === 'remove' || name === 'replace',
+      onSelect: () => setAsked(name),
+    })),
+  ];
   return (
-    <div class="row-actions">
-      {member.status && !damageOf(member) && ownRights.value?.isAdmin && (
-        <button type="button" class="quiet" onClick={save} disabled={snapshotProgress.value !== undefined}>
-          Snapshot
-        </button>
-      )}
-      {mayAdminister() &&
-        changesFor(member, view).map((name) => (
-          <button
-            key={name}
-            type="button"
-            class={name === 'remove' ? 'quiet danger' : 'quiet'}
-            onClick={() => setAsked(name)}
-          >
-            {questions[name].label}
-          </button>
-        ))}
+    <>
+      <Menu label={`Actions for ${nameText(nameOf(member))}`} items={items} />
       {Question && <Question member={member} view={view} onClose={() => setAsked(undefined)} />}
-    </div>
+    </>
   );
 }

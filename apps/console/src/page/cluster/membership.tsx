@@ -1,5 +1,6 @@
 import { quoratectl } from '@quorate/diagnosis/internal';
 import { call, GatewayError } from '../gateway/call.ts';
+import { nameText } from '../gateway/visible-text.ts';
 import { plural } from '../parts/format.ts';
 import { Confirm } from '../parts/parts.tsx';
 import {
@@ -35,13 +36,18 @@ export function MoveLeader({ member, view, onClose }: MemberActionProps) {
     const request = { targetID: decimal(member.id) };
     await call('maintenance/transfer-leadership', request, { member: leader?.id });
     await refreshCluster();
-    notice.value = `${member.name} is the leader.`;
+    notice.value = `${nameText(member.name)} is the leader.`;
   };
   return (
-    <Confirm title={`Make ${member.name} the leader?`} action="Make leader" onClose={onClose} onConfirm={move}>
+    <Confirm
+      title={`Make ${nameText(member.name)} the leader?`}
+      action="Make leader"
+      onClose={onClose}
+      onConfirm={move}
+    >
       <p>
-        {leader?.name ?? 'The leader'} hands over immediately. Writes wait briefly, usually for a few milliseconds; none
-        are lost.
+        {nameText(leader?.name ?? 'The leader')} hands over immediately. Writes wait briefly, usually for a few
+        milliseconds; none are lost.
       </p>
     </Confirm>
   );
@@ -51,10 +57,10 @@ export function PromoteMember({ member, view, onClose }: MemberActionProps) {
   const promote = async () => {
     await call('cluster/member/promote', { ID: decimal(member.id) });
     await refreshCluster();
-    notice.value = `${member.name} is a voting member.`;
+    notice.value = `${nameText(member.name)} is a voting member.`;
   };
   return (
-    <Confirm title={`Promote ${member.name}?`} action="Promote" onClose={onClose} onConfirm={promote}>
+    <Confirm title={`Promote ${nameText(member.name)}?`} action="Promote" onClose={onClose} onConfirm={promote}>
       <p>
         The learner becomes a voting member and can be elected. {outlookFor(votersOf(view.members).length + 1)} The
         cluster refuses while the learner is still copying data.
@@ -70,11 +76,17 @@ export function RemoveMember({ member, view, onClose }: MemberActionProps) {
   const quorum = quorumOf(remaining.length);
   const remove = async () => {
     await call('cluster/member/remove', { ID: decimal(id) });
-    notice.value = `${name || 'The member'} was removed from the cluster.`;
+    notice.value = `${nameText(name || 'The member')} was removed from the cluster.`;
     await refreshCluster();
   };
   return (
-    <Confirm title={`Remove ${nameOf(member)}?`} action="Remove" isDangerous onClose={onClose} onConfirm={remove}>
+    <Confirm
+      title={`Remove ${nameText(nameOf(member))}?`}
+      action="Remove"
+      isDangerous
+      onClose={onClose}
+      onConfirm={remove}
+    >
       <p>
         {status !== undefined && 'It stops at once. '}
         {name !== '' && 'It cannot return with its data directory, only as a new member with an empty one. '}
@@ -85,7 +97,7 @@ export function RemoveMember({ member, view, onClose }: MemberActionProps) {
           Only {responding} of the remaining members respond, and {quorum} are needed for writes.
         </p>
       )}
-      {id === view.servingId && <p class="finding warning">This page comes from {name}, and ends with it.</p>}
+      {id === view.servingId && <p class="finding warning">This page comes from {nameText(name)}, and ends with it.</p>}
     </Confirm>
   );
 }
@@ -100,11 +112,11 @@ export function ReplaceMember({ member, view, onClose }: MemberActionProps) {
       if (!(error instanceof GatewayError && error.code === unimplemented)) throw error;
       throw new Error(`This server cannot do it in one step. Run: ${quoratectl(view, `member replace ${id}`)}`);
     });
-    notice.value = `${name} was replaced. Start it with its usual flags and an empty data directory.`;
+    notice.value = `${nameText(name)} was replaced. Start it with its usual flags and an empty data directory.`;
     await refreshCluster();
   };
   return (
-    <Confirm title={`Replace ${name}?`} action="Replace" isDangerous onClose={onClose} onConfirm={replace}>
+    <Confirm title={`Replace ${nameText(name)}?`} action="Replace" isDangerous onClose={onClose} onConfirm={replace}>
       <p>
         Do this if its disk is lost or its log is damaged. It cannot return with its old data directory. A learner with
         the same name and peer URLs takes its place{!isLearner && ', and gets a vote once it has caught up'}.
@@ -120,7 +132,7 @@ export function AddMember({ view, onClose }: { readonly view: ClusterView; reado
     const peerURLs = String(fields.get('urls')).match(/[^\s,]+/g) ?? [];
     await call('cluster/member/add', { peerURLs, isLearner: fields.get('learner') !== null });
     await refreshCluster();
-    notice.value = 'The member was added. Start it with the flags below.';
+    notice.value = 'The member was added. Its line under Findings has the flags to start it with.';
   };
   return (
     <Confirm title="Add a member" action="Add" onClose={onClose} onConfirm={add}>

@@ -21,3 +21,14 @@ it('every key is displayed uniquely and can be typed as displayed', () => {
   expect(texts.slice(7)).toEqual(['\\xff\\xfea', '\\xc3', '\\xe2\\x82a']);
   expect(texts.map(parseKeyText)).toEqual(keys);
 });
+
+it.each([
+  ['a b', 'a b'],
+  ['a b  ', 'a b\\x20\\x20'],
+  [' a', '\\x20a'],
+  [' ', '\\x20'],
+  ['\u3000a\u00a0', '\\u{3000}a\\u{a0}'],
+])('the spaces at the ends of %j show as %s', (key, shown) => {
+  expect(keyText(utf8(key))).toBe(shown);
+  expect(parseKeyText(shown)).toEqual(utf8(key));
+});

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { enterCode, logIn, logOut } from '../gateway/login.ts';
 import { session } from '../gateway/session.ts';
+import { nameText } from '../gateway/visible-text.ts';
 import { drafts } from '../keys/drafts.ts';
 import { plural } from '../parts/format.ts';
 import { Confirm, Problem } from '../parts/parts.tsx';
@@ -117,7 +118,7 @@ export function SessionMenu() {
   if (session.value === undefined) return null;
   return (
     <>
-      <span class="muted">{session.value.name}</span>
+      <span class="muted">{nameText(session.value.name)}</span>
       <button type="button" class="quiet" onClick={() => (unsaved > 0 ? setAsking(true) : logOut())}>
         Log out
       </button>

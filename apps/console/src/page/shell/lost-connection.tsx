@@ -1,6 +1,7 @@
 import { cluster } from '../cluster/cluster-state.ts';
 import { lostSinceMs, msSinceAnswer, noteSilence } from '../gateway/connection.ts';
 import { listMembers, memberList } from '../gateway/members.ts';
+import { nameText } from '../gateway/visible-text.ts';
 import { formatTime, hexId } from '../parts/format.ts';
 import { servedBy } from './access.ts';
 import { addressOf, place } from './location.ts';
@@ -41,7 +42,7 @@ export function LostConnection() {
   return (
     <p class="finding critical" role="alert">
       <b>
-        {name === undefined ? 'The member that serves this page' : `${name}, which serves this page,`} is not
+        {name === undefined ? 'The member that serves this page' : `${nameText(name)}, which serves this page,`} is not
         responding.
       </b>
       <span>{since}</span>
@@ -52,7 +53,7 @@ export function LostConnection() {
             <>
               {i > 0 && ' or '}
               <a key={other.url} href={`${other.url}/console/${here}`}>
-                {other.name}
+                {nameText(other.name ?? '')}
               </a>
             </>
           ))}

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { parseKeyText } from '../gateway/visible-text.ts';
+import { nameText, parseKeyText } from '../gateway/visible-text.ts';
 import { describeRange, grantFor } from './permissions.ts';
 import type { Access } from './users.ts';
 
@@ -22,7 +22,7 @@ export function AccessCheck({ access }: { readonly access: Access }) {
         <select aria-label="User" value={name} onChange={(event) => setName(event.currentTarget.value)}>
           {access.users.map((each) => (
             <option key={each.name} value={each.name}>
-              {each.name}
+              {nameText(each.name)}
             </option>
           ))}
         </select>
@@ -47,10 +47,10 @@ export function AccessCheck({ access }: { readonly access: Access }) {
       {key !== '' && user && (
         <p class={`finding ${grant ? 'well' : 'warning'}`} role="status">
           {grant === undefined
-            ? `No. ${name} has no role that allows ${verb} this key.`
+            ? `No. ${nameText(name)} has no role that allows ${verb} this key.`
             : grant.permission === undefined
-              ? `Yes. ${name} has the role root, which allows everything.`
-              : `Yes. The role ${grant.role.name} allows ${verb} ${describeRange(grant.permission)}.`}
+              ? `Yes. ${nameText(name)} has the role root, which allows everything.`
+              : `Yes. The role ${nameText(grant.role.name)} allows ${verb} ${describeRange(grant.permission)}.`}
         </p>
       )}
     </section>

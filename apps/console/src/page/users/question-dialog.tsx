@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { toBase64 } from '../gateway/bytes.ts';
 import { call } from '../gateway/call.ts';
-import { parseKeyText } from '../gateway/visible-text.ts';
+import { nameText, parseKeyText } from '../gateway/visible-text.ts';
 import { Confirm } from '../parts/parts.tsx';
 import { describeRange, endFor, kindWords, type Permission, type Role, rootRole } from './permissions.ts';
 import type { Access, User } from './users.ts';
@@ -95,7 +95,7 @@ function describeQuestion(question: Question, access: Access): QuestionDescripti
       };
     case 'password':
       return {
-        title: `New password for ${question.user.name}`,
+        title: `New password for ${nameText(question.user.name)}`,
         action: 'Change password',
         content: <PasswordField />,
         path: 'auth/user/changepw',
@@ -103,7 +103,7 @@ function describeQuestion(question: Question, access: Access): QuestionDescripti
       };
     case 'delete-user':
       return {
-        title: `Delete the user ${question.user.name}?`,
+        title: `Delete the user ${nameText(question.user.name)}?`,
         action: 'Delete',
         isDangerous: true,
         content: <p>The user is logged out everywhere immediately.</p>,
@@ -112,7 +112,7 @@ function describeQuestion(question: Question, access: Access): QuestionDescripti
       };
     case 'grant-role':
       return {
-        title: `Grant a role to ${question.user.name}`,
+        title: `Grant a role to ${nameText(question.user.name)}`,
         action: 'Grant',
         content: <RoleField access={access} user={question.user} />,
         path: 'auth/user/grant',
@@ -120,7 +120,7 @@ function describeQuestion(question: Question, access: Access): QuestionDescripti
       };
     case 'revoke-role':
       return {
-        title: `Remove the role ${question.role} from ${question.user.name}?`,
+        title: `Remove the role ${nameText(question.role)} from ${nameText(question.user.name)}?`,
         action: 'Remove',
         isDangerous: true,
         content: <p>The user loses every permission that only this role grants.</p>,
@@ -129,7 +129,7 @@ function describeQuestion(question: Question, access: Access): QuestionDescripti
       };
     case 'delete-role':
       return {
-        title: `Delete the role ${question.role.name}?`,
+        title: `Delete the role ${nameText(question.role.name)}?`,
         action: 'Delete',
         isDangerous: true,
         content: <p>All users who have this role lose it.</p>,
@@ -138,7 +138,7 @@ function describeQuestion(question: Question, access: Access): QuestionDescripti
       };
     case 'grant-permission':
       return {
-        title: `Grant a permission to ${question.role.name}`,
+        title: `Grant a permission to ${nameText(question.role.name)}`,
         action: 'Grant',
         content: <PermissionFields />,
         path: 'auth/role/grant',
@@ -146,7 +146,7 @@ function describeQuestion(question: Question, access: Access): QuestionDescripti
       };
     case 'revoke-permission':
       return {
-        title: `Remove a permission from ${question.role.name}?`,
+        title: `Remove a permission from ${nameText(question.role.name)}?`,
         action: 'Remove',
         isDangerous: true,
         content: (
@@ -209,7 +209,7 @@ function RoleField({ access, user }: { readonly access: Access; readonly user: U
       <select name="role">
         {[...names].map((role) => (
           <option key={role} value={role}>
-            {role}
+            {nameText(role)}
           </option>
         ))}
       </select>

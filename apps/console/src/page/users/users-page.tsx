@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { nameText } from '../gateway/visible-text.ts';
 import { CardTable, Empty, Loading, Problem } from '../parts/parts.tsx';
 import { mayEdit } from '../shell/access.ts';
 import { useAnswer } from '../shell/use-answer.ts';
@@ -97,19 +98,19 @@ function Users({ access, ask }: PartProps) {
       rows={access.users.map((user) => (
         <tr key={user.name}>
           <th scope="row">
-            <b>{user.name}</b>
+            <b>{nameText(user.name)}</b>
           </th>
           <td data-label="Roles">
             <span>
               {user.roles.length === 0 && <span class="muted">none</span>}
               {user.roles.map((role) => (
                 <span key={role} class="badge removable">
-                  {role}
+                  {nameText(role)}
                   {canEdit && (
                     <button
                       type="button"
                       class="quiet"
-                      aria-label={`Remove the role ${role} from ${user.name}`}
+                      aria-label={`Remove the role ${nameText(role)} from ${nameText(user.name)}`}
                       onClick={() => ask({ kind: 'revoke-role', user, role })}
                     >
                       ✕
@@ -152,7 +153,7 @@ function Roles({ access, ask }: PartProps) {
       rows={access.roles.map((role) => (
         <tr key={role.name}>
           <th scope="row">
-            <b>{role.name}</b>
+            <b>{nameText(role.name)}</b>
           </th>
           <td data-label="May">
             <ul>
@@ -166,7 +167,7 @@ function Roles({ access, ask }: PartProps) {
                       <button
                         type="button"
                         class="quiet"
-                        aria-label={`Remove this permission from ${role.name}`}
+                        aria-label={`Remove this permission from ${nameText(role.name)}`}
                         onClick={() => ask({ kind: 'revoke-permission', role, permission })}
                       >
                         ✕
