@@ -1,7 +1,7 @@
 import { visibleText } from '../gateway/visible-text.ts';
 
 /** A command in quotes, or a flag. */
-const code = /("(?:quoratectl|etcdctl) [^"]+"|(?<!\S)--[a-z][\w-]*(?:=[\w-]+)?)/;
+const code = /("(?:quoratectl|etcdctl) [^"]+"|(?<![\w-])--[a-z][\w-]*(?:=[\w-]+)?)/;
 
 /** Sentences of the diagnosis, with their flags and commands set as code. They stay text, whatever names they have. */
 export function Prose({ children }: { readonly children: string }) {
