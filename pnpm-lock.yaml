@@ -586,7 +586,7 @@ importers:
         specifier: workspace:^
         version: link:../bbolt
       '@quorate/mvcc-store':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../mvcc-store
       '@quorate/ports':
         specifier: workspace:^

@@ -1,4 +1,5 @@
 export { keyOf } from './history/record-reader.ts';
+export { ShardedMap } from './restore/sharded-map.ts';
 export { largeAnswerInSlices } from './result/encode-response.ts';
 export { PackedVersions } from './result/packed-versions.ts';
 export { stateOf } from './state/store-state.ts';

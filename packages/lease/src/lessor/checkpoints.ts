@@ -1,8 +1,8 @@
+import { ShardedMap } from '@quorate/mvcc-store/internal';
 import { type Clock, knob, type Timer } from '@quorate/ports';
 import { DueQueue } from './due-queue.ts';
 import type { Lease } from './lease.ts';
 import type { Checkpoint, LessorOptions } from './lessor-options.ts';
-import { ShardedMap } from './sharded-map.ts';
 
 /** Shortest time between two rounds, and the maximum number of checkpoints per request. The numbers are etcd's. */
 const roundIntervalMs = 500;

@@ -1,7 +1,7 @@
 import type { Backend } from '@quorate/mvcc-store';
+import { ShardedMap } from '@quorate/mvcc-store/internal';
 import { LeaseRecord } from '@quorate/protocol';
 import type { KeyChecks } from './key-checks.ts';
-import { ShardedMap } from './sharded-map.ts';
 import { leaseSliceItems } from './sort-slices.ts';
 import type { SortedKeys } from './sorted-keys.ts';
 

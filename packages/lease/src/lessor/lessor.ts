@@ -1,4 +1,5 @@
 import type { Backend, LeaseKeeper } from '@quorate/mvcc-store';
+import { ShardedMap } from '@quorate/mvcc-store/internal';
 import { type Clock, exponentialBounds, type Failpoints, Histogram, knob, mark } from '@quorate/ports';
 import { fieldTag, LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { type Account, allAtOnce, Sharing, type Slices } from '@quorate/sharing';
@@ -8,7 +9,6 @@ import { deadlineSpreader, Expiry } from './expiry.ts';
 import { KeyChecks, type RangeCheck } from './key-checks.ts';
 import { deleteLease, Lease, type LeaseTable, readLeases, type StoredLeases, saveLease, type Term } from './lease.ts';
 import type { Checkpoint, LeaseInfo, LessorOptions } from './lessor-options.ts';
-import { ShardedMap } from './sharded-map.ts';
 import { leaseSliceItems, sortSlices } from './sort-slices.ts';
 import { type KeyChunk, SortedKeys } from './sorted-keys.ts';
 

@@ -11,6 +11,7 @@ import { StoreError } from '../store-error.ts';
 import { IndexBuilder } from '../tree-index/index-builder.ts';
 import { keyText } from '../tree-index/key-text.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
+import { ShardedMap } from './sharded-map.ts';
 
 /**
  * What the store keeps in memory of the records in its database. Pass it to `Database.open` as `scan`, and then to the
@@ -18,8 +19,8 @@ import type { TreeIndex } from '../tree-index/tree-index.ts';
  */
 export class RestoredKeys implements OpeningScan {
   readonly bucket = 'key';
-  /** Lease ids by key, for live keys. */
-  readonly leases = new Map<string, bigint>();
+  /** @internal Lease ids by key, for live keys. */
+  readonly leaseByKey: ShardedMap<string, bigint> = new ShardedMap();
   /** The newest revision; 1 if there are no records. */
   revision = 1;
   /** @internal From this revision on, no record is missing. Compactions and other tools leave gaps. */
@@ -43,6 +44,11 @@ export class RestoredKeys implements OpeningScan {
       }
     }
     return restored;
+  }
+
+  /** Lease ids by key, for the live keys that have been read. Each access makes a copy. */
+  get leases(): Map<string, bigint> {
+    return new Map(this.leaseByKey.entries());
   }
 
   onLeaf(leaf: Leaf): void {
@@ -83,8 +89,8 @@ export class RestoredKeys implements OpeningScan {
     const isTombstone = kvStart - start > revisionKeyBytes;
     const { createRevision, version } = reader;
     this.#builder.add(bytes, keyStart, keyEnd, main, sub, isTombstone, createRevision, version, end - kvStart);
-    if (lease !== 0n && !isTombstone) this.leases.set(keyText(bytes.subarray(keyStart, keyEnd)), lease);
-    else if (this.leases.size > 0) this.leases.delete(keyText(bytes.subarray(keyStart, keyEnd)));
+    if (lease !== 0n && !isTombstone) this.leaseByKey.set(keyText(bytes.subarray(keyStart, keyEnd)), lease);
+    else if (this.leaseByKey.size > 0) this.leaseByKey.delete(keyText(bytes.subarray(keyStart, keyEnd)));
   }
 }
 

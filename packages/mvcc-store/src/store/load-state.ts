@@ -1,6 +1,6 @@
-import { silentLogger } from '@quorate/ports';
+import { knob, silentLogger } from '@quorate/ports';
 import { readCompactMarks } from '@quorate/protocol/internal';
-import type { Pace, Turns } from '@quorate/sharing';
+import type { Pace, Slices, Turns } from '@quorate/sharing';
 import { Compactor } from '../compaction/compactor.ts';
 import { checkRevision, type RestoredKeys } from '../restore/restored-keys.ts';
 import { StoreState } from '../state/store-state.ts';
@@ -15,15 +15,31 @@ import {
   valueCacheBytesMaxDefault,
 } from './store-options.ts';
 
-/** Builds the index of a database whose records have been read, with the meters that `options` asks for. */
+/** Keys that are attached to their leases in one slice. They take about a millisecond. */
+const attachedPerSlice = knob('attachedPerSlice', 300, 1);
+
+/**
+ * Builds the index of a database whose records have been read, with the meters that `options` asks for, and attaches
+ * its keys to their leases.
+ */
 export async function loadIndex(options: StoreOptions, restored: RestoredKeys, pace: Pace): Promise<TreeIndex> {
   checkRevision(restored.revision);
   const index = await restored.buildIndex(options.clock, pace);
   if (options.meteredPrefixes?.length) await pace.run(PrefixMeters.attach(index, options.meteredPrefixes));
+  await pace.run(attachKeys(options, restored));
   return index;
 }
 
-/** Builds the state of the database in `options`, attaches its keys to leases, and resumes its compaction. */
+function* attachKeys({ leases = noLeases, logger = silentLogger }: StoreOptions, restored: RestoredKeys): Slices<void> {
+  let count = 0;
+  for (const [key, lease] of restored.leaseByKey.entries()) {
+    if (leases.has(lease)) leases.attach(lease, key);
+    else logger.error('a key belongs to a lease that does not exist', { key, lease });
+    if (++count % attachedPerSlice.max === 0) yield;
+  }
+}
+
+/** Builds the state of the database in `options`, and resumes its compaction. */
 export function loadState(
   options: StoreOptions,
   turns: Turns,
@@ -31,7 +47,7 @@ export function loadState(
   restored: RestoredKeys,
   index: TreeIndex,
 ): [StoreState, Compactor] {
-  const { backend, clock, failpoints, leases = noLeases, logger = silentLogger } = options;
+  const { backend, clock, failpoints, logger = silentLogger } = options;
   const state = new StoreState(backend, index, options.valueCacheBytesMax ?? valueCacheBytesMaxDefault);
   const { scheduled = -1, finished = -1 } = readCompactMarks(backend);
   state.compactRevision = finished;
@@ -42,10 +58,6 @@ export function loadState(
   // The revision must not go backwards, even if a compaction removed the newest record because it was a tombstone.
   state.revision = Math.max(restored.revision, finished, scheduled);
   checkRevision(state.revision);
-  for (const [key, lease] of restored.leases) {
-    if (leases.has(lease)) leases.attach(lease, key);
-    else logger.error('a key belongs to a lease that does not exist', { key, lease });
-  }
   const batchMax = options.compactionBatchMax ?? compactionBatchMaxDefault;
   const pauseMs = options.compactionPauseMs ?? compactionPauseMsDefault;
   const compactor = new Compactor(state, { clock, turns, logger, failpoints, counters, batchMax, pauseMs });

@@ -1,3 +1,4 @@
+import { turnKnobs } from '@quorate/ports';
 import { SeededRandom } from '@quorate/simulated-ports';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { IndexBuilder } from './index-builder.ts';
@@ -37,7 +38,16 @@ const awkward = [
   ' ',
 ];
 
-it('keys are in the order of their bytes, whatever they end in', () => {
+/** Entries for a slice: so few that every group is sorted in slices, and so many that none is. */
+const sliceSizes = [4, 20_000];
+
+function sortInSlicesOf(entries: number): void {
+  turnKnobs((name) => (name === 'indexSortEntries' ? entries : undefined));
+  onTestFinished(() => turnKnobs());
+}
+
+it.each(sliceSizes)('keys are in the order of their bytes, whatever they end in (slices of %i)', (entries) => {
+  sortInSlicesOf(entries);
   const builder = new IndexBuilder();
   for (const [at, key] of awkward.entries())
     builder.add(bytes(`-${key}-`), 1, key.length + 1, at + 2, 0, false, at + 2, 1, 9);
@@ -58,7 +68,8 @@ it('an index without keys can be filled', () => {
  * So many keys that the table of hints grows several times and forgets them. They then have several entries until the
  * end.
  */
-it('every key has its whole history, as if it had been written one revision at a time', () => {
+it.each(sliceSizes)('every key has its whole history, as if it had been written singly (slices of %i)', (size) => {
+  sortInSlicesOf(size);
   const random = new SeededRandom(7);
   const builder = new IndexBuilder();
   const histories = new Map<string, { main: number; isAlive: boolean }[]>();

@@ -1,10 +1,13 @@
 import { KeyEntries } from './key-entries.ts';
 import { KeyHints } from './key-hints.ts';
 import { OrderedTree } from './ordered-tree.ts';
-import { sortByKey } from './sort-by-key.ts';
+import { indexSortEntries, sortByKey } from './sort-by-key.ts';
 import { TreeIndex } from './tree-index.ts';
 
 const entriesMin = 1024;
+
+/** Moving a version to another entry takes as long as sorting this many entries. */
+const joinedVersionCost = 4;
 
 /**
  * Builds an index from the records of a database. Keys come in no particular order, and adding each to the tree would
@@ -57,19 +60,39 @@ export class IndexBuilder {
     const keys = this.#keys;
     const entries = this.#entries.subarray(0, this.#count);
     yield* sortByKey(keys, entries);
-    let count = 0;
-    for (const entry of entries) {
-      if (entry > 0) entries[count++] = entry;
-      else this.#join(entries[count - 1] as number, -entry);
-    }
+    const count = yield* this.#joinEqual(entries);
     return new TreeIndex(keys, yield* OrderedTree.of(keys, entries.subarray(0, count)), this.#hints);
   }
 
-  /** Joins two entries with the same key, the second of which has the later revisions. */
-  #join(entry: number, later: number): void {
-    this.#keys.seekKeyOf(later);
-    this.#hints.delete(later);
-    this.#keys.appendHistory(entry, later);
-    this.#keys.free(later);
+  /** Joins each negative entry to the one before it, which has the key's earlier revisions. Returns how many remain. */
+  *#joinEqual(entries: Int32Array): Generator<void, number> {
+    const keys = this.#keys;
+    let count = 0;
+    let workLeft = indexSortEntries.max;
+    for (let at = 0, joined = 0; at < entries.length; ) {
+      if (workLeft <= 0) {
+        yield;
+        workLeft = indexSortEntries.max;
+      }
+      const entry = entries[at] as number;
+      if (entry > 0) {
+        entries[count++] = entry;
+        workLeft--;
+        at++;
+        continue;
+      }
+      const later = -entry;
+      const versions = Math.min(keys.count(later) - joined, Math.ceil(workLeft / joinedVersionCost));
+      keys.appendHistory(entries[count - 1] as number, later, joined, joined + versions);
+      workLeft -= versions * joinedVersionCost;
+      joined += versions;
+      if (joined < keys.count(later)) continue;
+      keys.seekKeyOf(later);
+      this.#hints.delete(later);
+      keys.free(later);
+      joined = 0;
+      at++;
+    }
+    return count;
   }
 }

@@ -265,11 +265,10 @@ export class KeyEntries {
     words[word + packedWord] = packed;
   }
 
-  /** Adds all revisions of an entry with the same key, which are later. */
-  appendHistory(entry: number, later: number): void {
+  /** Adds the later revisions of an entry with the same key, from one of its positions up to another. */
+  appendHistory(entry: number, later: number, from = 0, to: number = this.count(later)): void {
     // Creation and version are kept only of the latest revision, so it does not matter which ones older puts get.
-    const last = this.count(later) - 1;
-    for (let position = 0; position <= last; position++) {
+    for (let position = from; position < to; position++) {
       const main = this.mainAt(later, position);
       const sub = this.subAt(later, position);
       if (this.isTombstoneAt(later, position)) this.delete(entry, main, sub);

@@ -38,6 +38,10 @@ export class ShardedMap<Key extends bigint | string, Value> {
     for (const shard of this.#shards) yield* shard.keys();
   }
 
+  *entries(): Generator<[Key, Value], void> {
+    for (const shard of this.#shards) yield* shard;
+  }
+
   /** A snapshot in no particular order. A million take about 10 ms. */
   values(): Value[] {
     return ([] as Value[]).concat(...this.#shards.map((shard) => [...shard.values()]));
