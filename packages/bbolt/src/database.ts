@@ -207,7 +207,7 @@ export class Database {
    */
   async *check(options: CheckOptions = {}): AsyncGenerator<string, void> {
     this.#requireUsable();
-    yield* checkDatabase(this.#beginReader(this.#store), options);
+    yield* checkDatabase(this.#beginReader(this.#store), options, this.#writer?.takenIds());
   }
 
   /**

@@ -1,10 +1,15 @@
+import { turnKnobs } from '@quorate/ports';
 import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { ReadTransaction } from './api/transaction.ts';
 import { Database } from './database.ts';
 import { drawShape, mutate } from './testdata/history.ts';
 import { ModelBucket, requireSame } from './testdata/model.ts';
 import { problemsOf } from './testdata/problems-of.ts';
+
+// So that transactions have full leaves both with and without a place in the file.
+beforeEach(() => turnKnobs((name) => (name === 'unplacedPages' ? 1 : undefined)));
+afterEach(() => turnKnobs());
 
 const histories = process.env.QUORATE_CASES === 'many' ? 1000 : 40;
 const seed = Number(process.env.QUORATE_SEED || 1);

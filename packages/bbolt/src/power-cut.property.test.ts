@@ -1,11 +1,16 @@
+import { turnKnobs } from '@quorate/ports';
 import { type Fault, SeededRandom, SimulatedDisk, type Survival } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Database } from './database.ts';
 import { DatabaseError } from './database-error.ts';
 import { HastyClock } from './testdata/hasty-clock.ts';
 import { type HistoryShape, mutate } from './testdata/history.ts';
 import { compareBucket, ModelBucket, toKey, toText } from './testdata/model.ts';
 import { problemsOf } from './testdata/problems-of.ts';
+
+// So that transactions have full leaves both with and without a place in the file.
+beforeEach(() => turnKnobs((name) => (name === 'unplacedPages' ? 1 : undefined)));
+afterEach(() => turnKnobs());
 
 const path = 'member/snap/db';
 const seed = Number(process.env.QUORATE_SEED || 1);

@@ -1,5 +1,6 @@
+import { turnKnobs } from '@quorate/ports';
 import { SeededRandom } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Database } from '../database.ts';
 import { HastyClock } from '../testdata/hasty-clock.ts';
 import { drawShape, mutate } from '../testdata/history.ts';
@@ -7,6 +8,10 @@ import { ModelBucket, requireSame, toKey, toText } from '../testdata/model.ts';
 import { newDisk } from '../testdata/new-disk.ts';
 import { problemsOf } from '../testdata/problems-of.ts';
 import { compact } from './compact.ts';
+
+// So that transactions have full leaves both with and without a place in the file.
+beforeEach(() => turnKnobs((name) => (name === 'unplacedPages' ? 1 : undefined)));
+afterEach(() => turnKnobs());
 
 const path = 'd/db';
 const tempPath = 'd/db.tmp.1';

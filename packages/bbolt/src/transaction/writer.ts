@@ -1,4 +1,4 @@
-import { assert } from '@quorate/ports';
+import { assert, knob } from '@quorate/ports';
 import type { BucketName, WriteBucket } from '../api/bucket.ts';
 import type { CommitMeasures } from '../api/options.ts';
 import type { WriteTransaction } from '../api/transaction.ts';
@@ -16,6 +16,12 @@ import { addChecksums } from './add-checksums.ts';
 import { bucketNamesIn } from './bucket-view.ts';
 import { WritableBucket } from './writable-bucket.ts';
 
+/**
+ * Full pages that wait for the commit to give them a place, which takes it a few milliseconds. Further ones get theirs
+ * as they are filled. That wastes a page if one of them changes again, so usual transactions stay below this number.
+ */
+const unplacedPages = knob('unplacedPages', 2_048, 1);
+
 /** The write transaction. Collects changes in the root bucket and commits them to the store. */
 export class Writer implements WriteTransaction {
   #store: PageStore;
@@ -29,6 +35,7 @@ export class Writer implements WriteTransaction {
   readonly root: WritableBucket;
   readonly #pages: Page[] = [];
   #highWater: number;
+  #fullPages = 0;
   #changes = 0;
   #changedBytes = 0;
 
@@ -55,6 +62,12 @@ export class Writer implements WriteTransaction {
         page.sealAhead();
         return page;
       },
+      placeAhead: (page) => {
+        this.#fullPages += page.span;
+        if (this.#fullPages <= unplacedPages.max) return false;
+        this.#writeNode(page);
+        return true;
+      },
     };
     this.root = new WritableBucket(
       new WritableTree(this.#context, topRoot(this.#base)),
@@ -77,6 +90,11 @@ export class Writer implements WriteTransaction {
   /** Total size of the keys and values put, in bytes. */
   get changedBytes(): number {
     return this.#changedBytes;
+  }
+
+  /** The ids of the pages that this transaction has taken so far. No commit has them yet, but they are not free. */
+  *takenIds(): Generator<number, void> {
+    for (const { id, span } of this.#pages) for (let page = 0; page < span; page++) yield id + page;
   }
 
   /** Moves the transaction, which must have no changes, to the latest commit of another store. */
@@ -168,9 +186,14 @@ export class Writer implements WriteTransaction {
   }
 
   rollback(): void {
-    if (this.#context.isOpen) {
-      this.#end();
+    if (!this.#context.isOpen) return;
+    const { cache, free } = this.#store;
+    for (const id of this.takenIds()) {
+      cache.drop(id);
+      if (id < this.#base.highWater) free.addFree(id);
     }
+    this.#pages.length = 0;
+    this.#end();
   }
 
   [Symbol.dispose](): void {

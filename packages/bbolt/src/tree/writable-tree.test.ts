@@ -1,7 +1,13 @@
+import { turnKnobs } from '@quorate/ports';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Database } from '../database.ts';
+import { Page } from '../pages/page.ts';
 import { problemsOf } from '../testdata/problems-of.ts';
+
+// So that transactions have full leaves both with and without a place in the file.
+beforeEach(() => turnKnobs((name) => (name === 'unplacedPages' ? 1 : undefined)));
+afterEach(() => turnKnobs());
 
 const keyOf = (number: number) => Buffer.from(String(number).padStart(6, '0'));
 
@@ -38,6 +44,27 @@ it('leaves filled by ascending keys can still be read and changed before the com
       expect(await problemsOf(database)).toEqual([]);
     }),
   );
+});
+
+it('a large transaction leaves little to its commit, and takes no pages for good if it is rolled back', async () => {
+  const database = Database.inMemory({ pageSize: 1024 });
+  const fill = () => {
+    const write = database.beginWrite();
+    const bucket = write.createBucketIfMissing('b');
+    for (let at = 0; at < 5_000; at++) bucket.put(keyOf(at), Buffer.alloc(100));
+    return write;
+  };
+  const first = fill();
+  using place = vi.spyOn(Page.prototype, 'place');
+  await first.commit();
+  expect(place.mock.calls.length).toBeLessThan(database.sizeBytes() / 1024 / 10);
+  const emptying = database.beginWrite();
+  emptying.deleteBucket('b');
+  await emptying.commit();
+  const second = fill();
+  expect(await problemsOf(database)).toEqual([]);
+  second.rollback();
+  expect(await problemsOf(database)).toEqual([]);
 });
 
 function contents(bucket: { forEach(visit: (key: Uint8Array, value: Uint8Array | undefined) => void): void }) {

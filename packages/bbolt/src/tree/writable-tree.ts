@@ -13,6 +13,8 @@ export interface WritableTreeContext extends TreeContext {
   readonly freed: FreedPage[];
   /** Encodes a node as a page that has no place in the file yet. */
   readonly encode: (node: Node) => Page;
+  /** Gives such a page its place, if the commit has enough others to place. Returns whether it did. */
+  readonly placeAhead: (page: Page) => boolean;
 }
 
 /**
@@ -263,7 +265,16 @@ export class WritableTree extends Tree {
   #encodeChildren(parent: Node, from: number, to: number): void {
     this.#thinned = undefined;
     for (let index = from; index < to; index++) {
-      parent.changedChildren[index] = this.context.encode(parent.changedChildren[index] as Node);
+      const leaf = parent.changedChildren[index] as Node;
+      const page = this.context.encode(leaf);
+      parent.changedChildren[index] = page;
+      // The headers of buckets are filled in by the commit.
+      if (leaf.hasBuckets || !this.context.placeAhead(page)) continue;
+      // From here on it is like a page of an earlier commit, so neither `settle` nor the commit visits it.
+      parent.changedChildren[index] = undefined;
+      parent.childIds[index] = page.id;
+      parent.childChecksums[index] = page.checksumForParent();
+      parent.replaceKey(index, leaf.key(0));
     }
   }
 
