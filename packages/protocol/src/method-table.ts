@@ -84,15 +84,21 @@ export interface TxnPath {
 }
 
 /** The keys of a transaction: of the branches that have run if `path` is given, and otherwise of all. */
-export function keysOfTxn({ compare, success, failure }: TxnRequest, path?: TxnPath): KeyUse[] {
+export function keysOfTxn(txn: TxnRequest, path?: TxnPath): KeyUse[] {
+  const uses: KeyUse[] = [];
+  addKeysOfTxn(txn, path, uses);
+  return uses;
+}
+
+function addKeysOfTxn({ compare, success, failure }: TxnRequest, path: TxnPath | undefined, uses: KeyUse[]): void {
+  for (const each of compare) uses.push(use('compare', each));
   const operations = path ? (path.succeeded ? success : failure) : [...success, ...failure];
-  const keysOf = ({ request }: RequestOp, index: number): KeyUse | KeyUse[] => {
-    if (request === undefined) return [];
-    if (request.case === 'requestTxn') return keysOfTxn(request.value, path?.responses[index]?.value as TxnPath);
-    if (request.case === 'requestPut') return use('put', request.value);
-    return use(request.case === 'requestRange' ? 'range' : 'deleterange', request.value);
-  };
-  return [...compare.map((each) => use('compare', each)), ...operations.flatMap(keysOf)];
+  for (const [index, { request }] of operations.entries()) {
+    if (request === undefined) continue;
+    if (request.case === 'requestTxn') addKeysOfTxn(request.value, path?.responses[index]?.value as TxnPath, uses);
+    else if (request.case === 'requestPut') uses.push(use('put', request.value));
+    else uses.push(use(request.case === 'requestRange' ? 'range' : 'deleterange', request.value));
+  }
 }
 
 /** As in etcd, a nested transaction counts as a write. */

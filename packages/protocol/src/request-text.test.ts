@@ -54,3 +54,12 @@ it('passwords are left out, and long keys cut off', () => {
   expect(text(AuthUserAddRequest, { name: 'a', password: 'secret', hashedPassword: 'secret' })).toBe('name:"a"');
   expect(text(RangeRequest, { key: new Uint8Array(1_000_000) }).length).toBeLessThan(5000);
 });
+
+it('the operations of a txn beyond the cut are not formatted', () => {
+  const range = RangeRequest.create({ key: new Uint8Array(3_000).fill(0x61) });
+  const read: RequestOp = { request: { case: 'requestRange', value: range } };
+  const unread = new Proxy(read, { get: () => expect.unreachable() });
+  const inner = TxnRequest.create({ success: [read, unread], failure: [unread] });
+  const shown = text(TxnRequest, { success: [read, { request: { case: 'requestTxn', value: inner } }, unread] });
+  expect(shown).toMatch(/^compare:<> success:<request_range:\{key:"a+"\} request_txn:<compare:<> success:<[^>]+a…$/);
+});

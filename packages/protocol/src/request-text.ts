@@ -30,9 +30,20 @@ function putText(put: PutRequest): string {
   return `${[key, ...size, ...others].join(' ')} `;
 }
 
-function txnText({ compare, success, failure }: TxnRequest): string {
-  const operations = (list: readonly RequestOp[]) => list.map(operationText).join(' ');
-  return `compare:<${compare.map(compareText).join(' ')}> success:<${operations(success)}> failure:<${operations(failure)}>`;
+/** Once the text has `lengthMax` characters, the remaining operations are left out, since it is cut there anyway. */
+function txnText({ compare, success, failure }: TxnRequest, lengthMax = textLengthMax): string {
+  let text = '';
+  const add = <Item>(name: string, items: readonly Item[], itemText: (item: Item, lengthMax: number) => string) => {
+    text += `${name}:<`;
+    for (let at = 0; at < items.length && text.length <= lengthMax; at++) {
+      text += `${at > 0 ? ' ' : ''}${itemText(items[at] as Item, lengthMax - text.length)}`;
+    }
+    text += '>';
+  };
+  add('compare', compare, compareText);
+  add(' success', success, operationText);
+  add(' failure', failure, operationText);
+  return text;
 }
 
 function compareText(compare: Compare): string {
@@ -42,10 +53,10 @@ function compareText(compare: Compare): string {
   return isValue ? `${[...texts, `value_size:${targetUnion.value.length}`].join(' ')} ` : texts.join(' ');
 }
 
-function operationText(operation: RequestOp): string {
+function operationText(operation: RequestOp, lengthMax: number): string {
   const { request } = operation;
   if (request?.case === 'requestPut') return `request_put:<${putText(request.value)}>`;
-  if (request?.case === 'requestTxn') return `request_txn:<${txnText(request.value)}>`;
+  if (request?.case === 'requestTxn') return `request_txn:<${txnText(request.value, lengthMax)}>`;
   return fieldTexts(RequestOp as AnyMessageCodec, operation).join(' ');
 }
 

@@ -36,7 +36,7 @@ export function etcdServices(backend: EtcdBackend, options: Partial<EtcdServiceO
   const watchMeasures = new WatchMeasures();
   return {
     methods: [
-      ...kvMethods(backend, limits),
+      ...kvMethods(backend, limits, sharing),
       ...watchMethods(backend, { ...limits, sharing }, watchMeasures),
       ...leaseMethods(backend, sharing),
       ...clusterMethods(backend),

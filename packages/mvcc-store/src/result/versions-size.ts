@@ -1,3 +1,4 @@
+import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
 import { delimitedSize } from './delimited.ts';
 
 /** Versions that are added up in one slice. Each is somewhere else in memory, so they take about a millisecond. */
@@ -11,11 +12,11 @@ export function versionsSize(kvs: readonly Uint8Array[]): number {
 }
 
 /** Adds up a long list that is complete in slices, so that {@link versionsSize} is quick when the request is logged. */
-export function* measureAhead(kvs: readonly Uint8Array[]): Generator<undefined, void> {
+export function* measureAhead(kvs: readonly Uint8Array[], slice: WorkSlice): StoreSlices<void> {
   if (kvs.length <= sliceVersions) return;
   let size = 0;
   for (let from = 0; from < kvs.length; from += sliceVersions) {
-    yield;
+    yield* slice.pause();
     size += sizeBetween(kvs, from, Math.min(kvs.length, from + sliceVersions));
   }
   known.set(kvs, size);

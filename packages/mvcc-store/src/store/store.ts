@@ -28,21 +28,17 @@ import type {
   TxnResult,
 } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
-import type { StoreSlices } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';
-import { keyBytes } from '../tree-index/key-text.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
-import { checkTxn, decideTxn, runTxn } from '../txn/apply-txn.ts';
 import { runReadTxn, type TxnHost } from '../txn/run-read-txn.ts';
 import { fetchFor } from '../txn/stored-records.ts';
 import { type CountedUsage, countLatestUsage, type UsageQuery } from '../usage/count-usage.ts';
-import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../write/apply-write.ts';
 import { checkWrite } from '../write/check-write.ts';
-import { interruption, writeInSlices } from '../write/write-in-slices.ts';
-import { type ChangeListener, Writing } from '../write/writing.ts';
+import type { ChangeListener } from '../write/writing.ts';
 import { loadIndex, loadState } from './load-state.ts';
 import { CountingStoreCounters, type StoreCounters } from './store-counters.ts';
-import { deletionBatchMaxDefault, type LeaseKeeper, noLeases, type StoreOptions } from './store-options.ts';
+import { noLeases, type StoreOptions } from './store-options.ts';
+import { StoreWrites } from './store-writes.ts';
 
 /**
  * The versioned key-value store, with the same revisions and history as etcd's. Requests for a few keys are synchronous
@@ -55,12 +51,11 @@ export class Store {
   /** What the store shares with the rest of the member. */
   readonly sharing: Sharing;
   readonly #options: StoreOptions;
-  readonly #leases: LeaseKeeper;
   readonly #counters = new CountingStoreCounters();
-  readonly #changeListeners = new Listeners<ChangeListener>();
   readonly #restoreListeners = new Listeners<() => void>();
   readonly #hashes: StoreHashes;
   readonly #txnHost: TxnHost;
+  readonly #writes: StoreWrites;
   #state: StoreState;
   #compactor: Compactor;
   #isClosed = false;
@@ -68,9 +63,9 @@ export class Store {
   private constructor(options: StoreOptions, sharing: Sharing, restored: RestoredKeys, index: TreeIndex) {
     this.#options = options;
     this.sharing = sharing;
-    this.#leases = options.leases ?? noLeases;
     [this.#state, this.#compactor] = loadState(options, sharing.turns, this.#counters, restored, index);
-    this.#txnHost = { state: () => this.#state, leases: this.#leases, counters: this.#counters };
+    this.#txnHost = { state: () => this.#state, leases: options.leases ?? noLeases, counters: this.#counters };
+    this.#writes = new StoreWrites(this.#txnHost, options);
     this.#hashes = new StoreHashes(options.clock, sharing.turns, this.#counters, () => {
       this.#requireWanted();
       return this.#state;
@@ -165,19 +160,7 @@ export class Store {
 
   /** @throws StoreError `lease-not-found`, `key-not-found` (ignore_value or ignore_lease for a missing key) */
   put(request: PutRequest): PutResult {
-    const state = this.#state;
-    requireLease(request, this.#leases);
-    requireKeyToKeep(request, state);
-    const writing = this.#beginWriting();
-    let result: PutResult;
-    try {
-      result = applyPut(state, writing, request);
-    } catch (cause) {
-      throw interruption(cause, writing);
-    }
-    this.#publish(writing);
-    this.#counters.countPut(request);
-    return result;
+    return this.#writes.put(request);
   }
 
   /** Deletes a range synchronously, however many keys it has. */
@@ -189,10 +172,8 @@ export class Store {
    * Deletes a range in slices; the generator returns the result. Until then readers see none of it, nothing else may be
    * written, and there are no commits.
    */
-  *deleteRangeSliced(request: DeleteRangeRequest): Generator<void, DeleteRangeResult> {
-    const result = yield* this.#write((writing) => applyDeleteRange(this.#state, writing, request));
-    this.#counters.deletes++;
-    return result;
+  deleteRangeSliced(request: DeleteRangeRequest): Generator<void, DeleteRangeResult> {
+    return this.#writes.deleteRange(request);
   }
 
   /**
@@ -207,18 +188,8 @@ export class Store {
    * The same in slices, with the conditions of {@link deleteRangeSliced}. Unless `isAwaited`, nobody wants the result:
    * the revisions of its ranges are checked, but their results are empty.
    */
-  *writeTxnSliced(request: TxnRequest, isAwaited = true): Generator<void, TxnResult> {
-    const state = this.#state;
-    const leases = this.#leases;
-    let operations: readonly RequestOp[] = [];
-    const result = yield* this.#write(function* decideAndRun(writing) {
-      const decided = yield* decideTxn(state, request, state.revision, writing.slice);
-      checkTxn(state, leases, decided, isAwaited);
-      operations = decided.operations;
-      return yield* runTxn(state, writing, decided, isAwaited);
-    });
-    this.#counters.countTxn(operations, result.responses);
-    return result;
+  writeTxnSliced(request: TxnRequest, isAwaited = true): Generator<void, TxnResult> {
+    return this.#writes.txn(request, isAwaited);
   }
 
   /**
@@ -282,18 +253,8 @@ export class Store {
   }
 
   /** The same in slices, with the conditions of {@link deleteRangeSliced}. */
-  *deleteKeysSliced(keys: readonly string[]): Generator<void, number> {
-    const { index } = this.#state;
-    const counters = this.#counters;
-    yield* this.#write(function* deleteAll(writing) {
-      for (const key of keys) {
-        if (writing.slice.isOver) yield* writing.slice.pause();
-        counters.deletes++;
-        const entry = index.findAlive(keyBytes(key));
-        if (entry !== 0) writing.delete(entry);
-      }
-    });
-    return this.#state.revision;
+  deleteKeysSliced(keys: readonly string[]): Generator<void, number> {
+    return this.#writes.deleteKeys(keys);
   }
 
   /**
@@ -374,7 +335,7 @@ export class Store {
 
   /** Adds a listener for changes. The returned function removes it. */
   onChange(listener: ChangeListener): () => void {
-    return this.#changeListeners.add(listener);
+    return this.#writes.listeners.add(listener);
   }
 
   /** Adds a listener that is called after a switch to another database. The returned function removes it. */
@@ -419,25 +380,6 @@ export class Store {
 
   #requireWanted(isAbandoned = neverAbandoned): void {
     if (this.#isClosed || isAbandoned()) throw new StoreError('closed');
-  }
-
-  /** Runs a request that has been checked, in slices. The generator returns the result. */
-  #write<Result>(run: (writing: Writing) => StoreSlices<Result>): Generator<void, Result> {
-    return writeInSlices(this.#beginWriting(), this.#state, run, (writing) => this.#publish(writing));
-  }
-
-  #beginWriting(): Writing {
-    return new Writing(this.#state, this.#leases, this.#options.deletionBatchMax ?? deletionBatchMaxDefault);
-  }
-
-  /** Makes the changes visible to readers and watchers. */
-  #publish({ changes, revision, recordSum, costBytes }: Writing): void {
-    if (changes.length === 0) return;
-    const { failpoints } = this.#options;
-    failpoints?.passes?.('beforeWritebackBuf');
-    this.#state.complete(revision, changes.length, recordSum, costBytes);
-    failpoints?.passes?.('afterWritebackBuf');
-    for (const listener of this.#changeListeners.all) listener(revision, changes);
   }
 }
 

@@ -35,7 +35,10 @@ export function* decideTxn(
   const operations = succeeded ? request.success : request.failure;
   const nested: DecidedTxn[] = [];
   for (const { request: operation } of operations) {
-    if (operation?.case === 'requestTxn') nested.push(yield* decideTxn(state, operation.value, revision, slice));
+    if (operation?.case !== 'requestTxn') continue;
+    if (slice.isOver) yield* slice.pause();
+    slice.spend(1);
+    nested.push(yield* decideTxn(state, operation.value, revision, slice));
   }
   return { succeeded, operations, nested };
 }
@@ -46,7 +49,13 @@ export function* decideTxn(
  *
  * @throws StoreError `compacted`, `future-revision`, `invalid-sort-option`, `key-not-found`, `lease-not-found`
  */
-export function checkTxn(state: StoreState, leases: LeaseKeeper, txn: DecidedTxn, readsRanges = true): void {
+export function* checkTxn(
+  state: StoreState,
+  leases: LeaseKeeper,
+  txn: DecidedTxn,
+  slice: WorkSlice,
+  readsRanges = true,
+): StoreSlices<void> {
   let nestedSeen = 0;
   for (const { request } of txn.operations) {
     switch (request?.case) {
@@ -55,11 +64,13 @@ export function checkTxn(state: StoreState, leases: LeaseKeeper, txn: DecidedTxn
         checkRangeRevision(state, request.value);
         break;
       case 'requestPut':
+        if (slice.isOver) yield* slice.pause();
+        slice.spend(1);
         requireLease(request.value, leases);
         requireKeyToKeep(request.value, state);
         break;
       case 'requestTxn':
-        checkTxn(state, leases, txn.nested[nestedSeen++] as DecidedTxn, readsRanges);
+        yield* checkTxn(state, leases, txn.nested[nestedSeen++] as DecidedTxn, slice, readsRanges);
         break;
     }
   }
@@ -179,6 +190,6 @@ function* readWithin(scan: RangeScan, slice: WorkSlice): StoreSlices<RangeResult
   const sorting = scan.resultInSlices();
   let step = sorting.next();
   for (; !step.done; step = sorting.next()) yield* slice.pause();
-  yield* measureAhead(step.value.kvs);
+  yield* measureAhead(step.value.kvs, slice);
   return step.value;
 }

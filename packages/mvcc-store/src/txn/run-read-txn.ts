@@ -37,7 +37,7 @@ export function* runReadTxn(
   try {
     yield* requireFewReads(state, request, false, slice);
     const decided = yield* decideTxn(state, request, revision, slice);
-    checkTxn(state, host.leases, decided);
+    yield* checkTxn(state, host.leases, decided, slice);
     host.counters.countTxn(decided.operations, []);
     return yield* readTxn(state, decided, revision, held, packs, stream);
   } finally {

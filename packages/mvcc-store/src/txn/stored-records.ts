@@ -88,11 +88,14 @@ class StoredRecords {
   #addRange(key: Uint8Array, rangeEnd: Uint8Array, revision = 0, limit = fetchedKeys.max): void {
     let left = Math.min(limit, this.#left);
     if (left <= 0) return;
+    const leftBefore = this.#left;
     this.#state.index.visit(key, rangeEndOf(key, rangeEnd), (entry) => {
       const stored = this.#state.storedKeyAt(entry, revision <= 0 ? this.#state.revision : revision);
       if (stored !== undefined) this.#keys.push(stored);
       this.#left--;
       return --left > 0;
     });
+    // The search for a range without keys takes time too.
+    if (this.#left === leftBefore) this.#left--;
   }
 }

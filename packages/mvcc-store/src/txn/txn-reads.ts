@@ -42,7 +42,7 @@ export function* requireFewReads(
   memory?: AnswerRoom,
 ): StoreSlices<number> {
   const budget = new ReadBudget(state);
-  budget.charge(request, writes);
+  yield* budget.charge(request, writes, slice);
   for (const range of budget.ranges) yield* budget.chargeKeys(range, slice);
   return Math.max(budget.keysSpent, costOfAnswer(budget.answerBytes, memory));
 }
@@ -75,11 +75,20 @@ class ReadBudget {
     return keysReadMax - this.#keysLeft;
   }
 
-  charge({ compare, success, failure }: TxnRequest, writes: boolean): void {
-    for (const comparison of compare) this.#chargeCompare(comparison);
+  *charge({ compare, success, failure }: TxnRequest, writes: boolean, slice: WorkSlice): StoreSlices<void> {
+    for (const comparison of compare) {
+      if (slice.isOver) yield* slice.pause();
+      slice.spend(1);
+      this.#chargeCompare(comparison);
+    }
     if (!writes) return;
-    for (const operation of success) this.#chargeOperation(operation);
-    for (const operation of failure) this.#chargeOperation(operation);
+    for (let at = 0; at < success.length + failure.length; at++) {
+      const { request } = (at < success.length ? success[at] : failure[at - success.length]) as RequestOp;
+      if (slice.isOver) yield* slice.pause();
+      slice.spend(1);
+      if (request?.case === 'requestTxn') yield* this.charge(request.value, true, slice);
+      else this.#chargeOperation(request);
+    }
   }
 
   #chargeCompare({ key, rangeEnd, target }: Compare): void {
@@ -87,11 +96,7 @@ class ReadBudget {
     this.#chargeRange(key, rangeEnd, readsValues ? Number.POSITIVE_INFINITY : 0, false);
   }
 
-  #chargeOperation({ request }: RequestOp): void {
-    if (request?.case === 'requestTxn') {
-      this.charge(request.value, true);
-      return;
-    }
+  #chargeOperation(request: RequestOp['request']): void {
     if (request?.case === 'requestRange') this.#chargeRead(request.value);
     else if (request?.case === 'requestPut' && request.value.prevKv)
       this.#chargeRange(request.value.key, emptyBytes, 1);

@@ -67,6 +67,6 @@ export function* applyDeleteRange(
     const entry = state.index.findAlive(key);
     if (entry !== 0) remove(entry);
   }
-  if (prevKv) yield* measureAhead(prevKvs);
+  if (prevKv) yield* measureAhead(prevKvs, slice);
   return { revision: writing.readRevision, deleted: changes.length - changesBefore, prevKvs };
 }

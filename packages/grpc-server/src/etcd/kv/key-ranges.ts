@@ -8,6 +8,10 @@ export class KeyRanges {
   readonly #farthestEnds: string[] = [];
   #sorted = true;
 
+  get size(): number {
+    return this.#ranges.length;
+  }
+
   /** Adds the keys from `start` up to but not including `end`. Adds nothing if `end` is not greater than `start`. */
   add(start: string, end: string): void {
     if (start >= end) return;

@@ -1,6 +1,7 @@
 import { services } from '@quorate/protocol';
 import { rowFor, rowOf } from '@quorate/protocol/internal';
-import { Gate } from '@quorate/sharing';
+import { Gate, type Sharing } from '@quorate/sharing';
+import { accountOf } from '../../rpc/account-of.ts';
 import { answerOneRequest, streaming, unaryEncoded } from '../../rpc/define-method.ts';
 import type { AnyMethod } from '../../rpc/method.ts';
 import type { EtcdBackend } from '../backend.ts';
@@ -16,7 +17,7 @@ const rangeRow = rowOf(kv.Range);
 const piecesMax = 8;
 
 /** etcdserverpb.KV. Requests are validated here; the backend returns encoded answers. */
-export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions): AnyMethod[] {
+export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions, { turns }: Sharing): AnyMethod[] {
   const { member } = backend;
   const hasEtcdPeer = () => member.hasEtcdPeer?.() ?? false;
   const collecting = new Gate({ sizeMax: piecesMax });
@@ -46,7 +47,9 @@ export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions): An
       return backend.kv.deleteRange(request, raw, call, call);
     }),
     unaryEncoded(kv.Txn, (request, raw, call) => {
-      checkTxn(request, options.maxTxnOps, hasEtcdPeer);
+      const rest = checkTxn(request, options.maxTxnOps, hasEtcdPeer);
+      const checked = rest && turns.run(accountOf(call), rest);
+      if (checked instanceof Promise) return checked.then(() => backend.kv.txn(request, raw, call, call));
       return backend.kv.txn(request, raw, call, call);
     }),
     unaryEncoded(kv.Compact, (request, raw, call) => backend.kv.compact(request, raw, call)),

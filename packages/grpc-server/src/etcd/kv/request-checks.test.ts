@@ -129,3 +129,12 @@ it('ranges cover the same keys as a linear search', () => {
     }),
   );
 });
+
+it('a large nested transaction is checked in slices, up to its last put', () => {
+  const group = (first: number) => nested(Array.from({ length: 50 }, (_, at) => put(`k${first * 50 + at}`)));
+  let deep = Array.from({ length: 20 }, (_, first) => group(first));
+  for (let depth = 0; depth < 50; depth++) deep = [nested(deep)];
+  expect([...(check(deep) ?? [])].length).toBeGreaterThan(10);
+  expect(() => [...(check([...deep, put('k7')]) ?? [])]).toThrow(duplicate);
+  expect(() => [...(check([], [...deep, remove('k7')]) ?? [])]).toThrow(duplicate);
+});

@@ -8,7 +8,7 @@ import {
   type TxnRequest,
 } from '@quorate/protocol';
 import { etcdError } from '../etcd-errors.ts';
-import { checkOverlaps } from './txn-overlaps.ts';
+import { checkOverlaps, checkOverlapsInSlices } from './txn-overlaps.ts';
 
 /**
  * Operations of one transaction, including all nested ones. etcd limits only each level, so a one-megabyte request
@@ -16,6 +16,9 @@ import { checkOverlaps } from './txn-overlaps.ts';
  * transactions with 128 operations each.
  */
 export const txnOpsTotalMax = 16_384;
+
+/** Up to this many operations, a transaction is checked at once: in a few milliseconds, however it is nested. */
+const opsAtOnceMax = 256;
 
 /** Throws etcd's error for a range without a key or with an invalid sort order. */
 export function checkRange(request: RangeRequest): void {
@@ -39,16 +42,34 @@ export function checkDeleteRange(request: DeleteRangeRequest): void {
 
 /**
  * Throws etcd's error for a transaction that has too many operations, contains an invalid operation, or writes a key
- * twice in one branch. `opsMax` is etcd's `--max-txn-ops`. For `isStrict` see `checkOverlaps`.
+ * twice in one branch. `opsMax` is etcd's `--max-txn-ops`. For `isStrict` see `checkOverlaps`. Of a large
+ * nested one, it returns the rest of the check as slices, which the caller must run.
  */
-export function checkTxn(request: TxnRequest, opsMax: number, isStrict?: () => boolean): void {
-  checkOperations(request, opsMax, { total: 0 });
+export function checkTxn(
+  request: TxnRequest,
+  opsMax: number,
+  isStrict?: () => boolean,
+): Generator<void, void> | undefined {
+  const counted = { total: 0, isNested: false };
+  checkOperations(request, opsMax, counted);
+  if (counted.isNested && counted.total > opsAtOnceMax) return checkBranchesInSlices(request, isStrict);
   checkOverlaps(request.success, isStrict);
   checkOverlaps(request.failure, isStrict);
+  return undefined;
+}
+
+function* checkBranchesInSlices({ success, failure }: TxnRequest, isStrict?: () => boolean): Generator<void, void> {
+  yield* checkOverlapsInSlices(success, isStrict);
+  yield* checkOverlapsInSlices(failure, isStrict);
+}
+
+interface Counted {
+  total: number;
+  isNested: boolean;
 }
 
 /** A nested transaction may use whatever its parent's longest list leaves of `opsMax`. */
-function checkOperations(request: TxnRequest, opsMax: number, counted: { total: number }): void {
+function checkOperations(request: TxnRequest, opsMax: number, counted: Counted): void {
   const { compare, success, failure } = request;
   const ops = Math.max(compare.length, success.length, failure.length);
   counted.total += compare.length + success.length + failure.length;
@@ -60,11 +81,14 @@ function checkOperations(request: TxnRequest, opsMax: number, counted: { total: 
   for (const operation of failure) checkOperation(operation, opsMax - ops, counted);
 }
 
-function checkOperation({ request }: RequestOp, opsMax: number, counted: { total: number }): void {
+function checkOperation({ request }: RequestOp, opsMax: number, counted: Counted): void {
   // etcd answers an operation without content with "key not found".
   if (request === undefined) throw etcdError('key-not-found');
   if (request.case === 'requestRange') checkRange(request.value);
   else if (request.case === 'requestPut') checkPut(request.value);
   else if (request.case === 'requestDeleteRange') checkDeleteRange(request.value);
-  else checkOperations(request.value, opsMax, counted);
+  else {
+    counted.isNested = true;
+    checkOperations(request.value, opsMax, counted);
+  }
 }

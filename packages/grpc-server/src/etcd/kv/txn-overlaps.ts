@@ -1,4 +1,5 @@
-import { type DeleteRangeRequest, isOpenEnd, type RequestOp, type TxnRequest } from '@quorate/protocol';
+import { type DeleteRangeRequest, isOpenEnd, type RequestOp } from '@quorate/protocol';
+import { allAtOnce } from '@quorate/sharing';
 import { etcdError } from '../etcd-errors.ts';
 import { KeyRanges } from './key-ranges.ts';
 
@@ -13,6 +14,9 @@ type Pass = 'etcd' | 'forward' | 'backward';
 
 /** Greater than every key, because keys have one character per byte. */
 const beyondAllKeys = '\u0100';
+
+/** Keys and ranges that are handled in one slice. They take about a millisecond. */
+const sliceWrites = 4_000;
 
 const none: ReadonlySet<string> = new Set();
 
@@ -38,11 +42,22 @@ const hashes = new Int32Array(4 * hashedMax);
  * compaction (etcd#22376), and crash if the put keeps the value or lease of a key that was just deleted.
  */
 export function checkOverlaps(operations: readonly RequestOp[], isStrict?: () => boolean): void {
-  // One write cannot overlap itself, and most transactions have just one.
-  if (operations.length < 2 && operations[0]?.request?.case !== 'requestTxn') return;
-  if (haveDifferentHashes(operations)) return;
+  if (mayOverlap(operations)) allAtOnce(checkOverlapsInSlices(operations, isStrict));
+}
+
+/** The same in slices. Each level of a nested transaction handles all writes below it again. */
+export function* checkOverlapsInSlices(
+  operations: readonly RequestOp[],
+  isStrict?: () => boolean,
+): Generator<void, void> {
   const passes: readonly Pass[] = isStrict?.() ? ['forward', 'backward'] : ['etcd'];
-  for (const pass of passes) writesOf(operations, pass);
+  for (const pass of passes) yield* writesOf(operations, pass, { writes: 0 });
+}
+
+function mayOverlap(operations: readonly RequestOp[]): boolean {
+  // One write cannot overlap itself, and most transactions have just one.
+  if (operations.length < 2 && operations[0]?.request?.case !== 'requestTxn') return false;
+  return !haveDifferentHashes(operations);
 }
 
 /** Whether all operations are puts of keys with different hashes. A fast check for bulk loads. */
@@ -70,13 +85,22 @@ function hashOf(key: Uint8Array): number {
   return hash | 0 || 1;
 }
 
-function writesOf(operations: readonly RequestOp[], pass: Pass): Writes {
+/** `slice` counts the work since the last pause. */
+function* writesOf(operations: readonly RequestOp[], pass: Pass, slice: { writes: number }): Generator<void, Writes> {
   const writes: Writes = { puts: new Set(), deletes: new KeyRanges() };
   for (const { request } of operations) {
     if (request?.case === 'requestDeleteRange') addDelete(writes, request.value, pass);
   }
   for (const { request } of pass === 'backward' ? operations.toReversed() : operations) {
-    if (request?.case === 'requestTxn') addNested(writes, request.value, pass);
+    if (request?.case !== 'requestTxn') continue;
+    const success = yield* writesOf(request.value.success, pass, slice);
+    const failure = yield* writesOf(request.value.failure, pass, slice);
+    addNested(writes, success, failure);
+    // The ranges are sorted again for the next put.
+    slice.writes += 1 + success.puts.size + failure.puts.size + writes.deletes.size;
+    if (slice.writes < sliceWrites) continue;
+    yield;
+    slice.writes = 0;
   }
   for (const { request } of operations) {
     if (request?.case === 'requestPut') addPut(writes, text(request.value.key), none);
@@ -90,9 +114,7 @@ function addDelete(writes: Writes, { key, rangeEnd }: DeleteRangeRequest, pass: 
   writes.deletes.add(start, rangeEnd.length === 0 ? `${start}\0` : end);
 }
 
-function addNested(writes: Writes, txn: TxnRequest, pass: Pass): void {
-  const success = writesOf(txn.success, pass);
-  const failure = writesOf(txn.failure, pass);
+function addNested(writes: Writes, success: Writes, failure: Writes): void {
   for (const key of success.puts) addPut(writes, key, none);
   for (const key of failure.puts) addPut(writes, key, success.puts);
   writes.deletes.addAll(success.deletes);

@@ -1,0 +1,95 @@
+import { Listeners } from '@quorate/ports';
+import type { DeleteRangeRequest, PutRequest, RequestOp, TxnRequest } from '@quorate/protocol';
+import type { DeleteRangeResult, PutResult, TxnResult } from '../result/results.ts';
+import type { StoreSlices } from '../state/work-slice.ts';
+import { keyBytes } from '../tree-index/key-text.ts';
+import { checkTxn, decideTxn, runTxn } from '../txn/apply-txn.ts';
+import type { TxnHost } from '../txn/run-read-txn.ts';
+import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../write/apply-write.ts';
+import { interruption, writeInSlices } from '../write/write-in-slices.ts';
+import { type ChangeListener, Writing } from '../write/writing.ts';
+import { deletionBatchMaxDefault, type StoreOptions } from './store-options.ts';
+
+/** Applies requests that write: each is checked, written as one revision, and then published. `Store` describes them. */
+export class StoreWrites {
+  readonly listeners: Listeners<ChangeListener> = new Listeners();
+  readonly #host: TxnHost;
+  readonly #options: StoreOptions;
+
+  constructor(host: TxnHost, options: StoreOptions) {
+    this.#host = host;
+    this.#options = options;
+  }
+
+  put(request: PutRequest): PutResult {
+    const state = this.#host.state();
+    requireLease(request, this.#host.leases);
+    requireKeyToKeep(request, state);
+    const writing = this.#begin();
+    let result: PutResult;
+    try {
+      result = applyPut(state, writing, request);
+    } catch (cause) {
+      throw interruption(cause, writing);
+    }
+    this.#publish(writing);
+    this.#host.counters.countPut(request);
+    return result;
+  }
+
+  *deleteRange(request: DeleteRangeRequest): Generator<void, DeleteRangeResult> {
+    const result = yield* this.#write((writing) => applyDeleteRange(this.#host.state(), writing, request));
+    this.#host.counters.deletes++;
+    return result;
+  }
+
+  *txn(request: TxnRequest, isAwaited: boolean): Generator<void, TxnResult> {
+    const state = this.#host.state();
+    const { leases, counters } = this.#host;
+    let operations: readonly RequestOp[] = [];
+    const result = yield* this.#write(function* decideAndRun(writing) {
+      const decided = yield* decideTxn(state, request, state.revision, writing.slice);
+      yield* checkTxn(state, leases, decided, writing.slice, isAwaited);
+      operations = decided.operations;
+      return yield* runTxn(state, writing, decided, isAwaited);
+    });
+    counters.countTxn(operations, result.responses);
+    return result;
+  }
+
+  *deleteKeys(keys: readonly string[]): Generator<void, number> {
+    const state = this.#host.state();
+    const { counters } = this.#host;
+    yield* this.#write(function* deleteAll(writing) {
+      for (const key of keys) {
+        if (writing.slice.isOver) yield* writing.slice.pause();
+        counters.deletes++;
+        const entry = state.index.findAlive(keyBytes(key));
+        if (entry !== 0) writing.delete(entry);
+      }
+    });
+    return state.revision;
+  }
+
+  #write<Result>(run: (writing: Writing) => StoreSlices<Result>): Generator<void, Result> {
+    return writeInSlices(this.#begin(), this.#host.state(), run, (writing) => this.#publish(writing));
+  }
+
+  #begin(): Writing {
+    return new Writing(
+      this.#host.state(),
+      this.#host.leases,
+      this.#options.deletionBatchMax ?? deletionBatchMaxDefault,
+    );
+  }
+
+  /** Makes the changes visible to readers and watchers. */
+  #publish({ changes, revision, recordSum, costBytes }: Writing): void {
+    if (changes.length === 0) return;
+    const { failpoints } = this.#options;
+    failpoints?.passes?.('beforeWritebackBuf');
+    this.#host.state().complete(revision, changes.length, recordSum, costBytes);
+    failpoints?.passes?.('afterWritebackBuf');
+    for (const listener of this.listeners.all) listener(revision, changes);
+  }
+}
