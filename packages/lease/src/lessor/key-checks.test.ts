@@ -63,3 +63,14 @@ it('no more is remembered than there are keys and a few checks, and nothing is s
   for (let user = 0; user < 100; user++) expect(check(`user ${user}`)).toEqual(['a', 'c']);
   expect(check('u')).toEqual(['a', 'c']);
 });
+
+it('a permission for a range passes its keys in a few steps, and no key outside it', () => {
+  const names = Array.from({ length: 50_000 }, (_, at) => `${at}`.padStart(5, '0'));
+  const { checks } = attachedKeys(...names);
+  let asked = 0;
+  const passesRange = (first: string, last: string) => ++asked > 0 && (last < '12345' || first > '12345');
+  const seen = [...checks.remaining('u', passesRange)];
+  expect(seen).toContain('12345');
+  expect(seen.length).toBeLessThan(200);
+  expect(asked).toBeLessThan(100);
+});

@@ -4,7 +4,7 @@ import type { KeyChunk, SortedKeys } from './sorted-keys.ts';
 /** How many checks of a lease continue where they ended. When there are more, all begin again. */
 const leaseKeyChecks = knob('leaseKeyChecks', 16, 1);
 
-/** With more keys to see one by one, a check begins again, because it passes whole chunks faster. */
+/** With more keys to see one by one, a check begins again, because it passes whole ranges faster. */
 const singleKeysMax = 1_000;
 
 /** Whether a check passes every possible key from `first` to `last`, both included. */
@@ -38,15 +38,20 @@ export class KeyChecks {
       this.#unchecked.set(check, unchecked);
     }
     const { chunks, keys } = unchecked;
-    for (;;) {
+    // One permission usually covers all keys, so it tries as many chunks at once as it can.
+    for (let count = chunks.length; ; ) {
       for (let key = keys.at(-1); key !== undefined; key = keys.at(-1)) {
         if (this.#keys.has(key)) yield key;
         keys.pop();
       }
-      const chunk = chunks.at(-1);
-      if (chunk === undefined) return;
-      if (!passesRange?.(chunk[0] as string, chunk.at(-1) as string)) keys.push(...chunk);
-      chunks.pop();
+      const last = chunks.at(-1);
+      if (last === undefined) return;
+      count = Math.min(count, chunks.length);
+      if (passesRange?.(chunks.at(-count)?.[0] as string, last.at(-1) as string)) {
+        chunks.length -= count;
+        count *= 2;
+      } else if (count > 1) count >>= 1;
+      else keys.push(...(chunks.pop() as KeyChunk));
     }
   }
 
