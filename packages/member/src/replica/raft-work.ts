@@ -50,7 +50,7 @@ export class RaftWork implements RaftLoopDelegate {
 
   roomToApply(entries: readonly Entry[]): Promise<void> | undefined {
     const { state } = this.#parts;
-    return state.watchHub.busy ?? state.roomForChanges() ?? this.#records.fetch(entries);
+    return state.watchHub.room() ?? state.roomForChanges() ?? this.#records.fetch(entries);
   }
 
   readState(context: Uint8Array, index: number): void {

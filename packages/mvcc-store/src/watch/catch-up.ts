@@ -2,6 +2,7 @@ import { type Clock, knob } from '@quorate/ports';
 import { limits } from '@quorate/sharing';
 import { keyTextOf } from '../history/record-reader.ts';
 import type { Store } from '../store/store.ts';
+import { FanOut } from './fan-out.ts';
 import { eventOf, HistoryReader } from './history-reader.ts';
 import { KeyFilter } from './key-filter.ts';
 import type { WatchEvent } from './watch-event.ts';
@@ -22,7 +23,7 @@ export class HistorySection {
   readonly watchers: readonly Watcher[];
   readonly #store: Store;
   readonly #reader: HistoryReader;
-  readonly #index = new WatcherIndex();
+  readonly #fanOut = new FanOut(new WatcherIndex());
   /** Set if all watchers are for single keys. */
   readonly #keys: KeyFilter | undefined;
   readonly #end: number;
@@ -43,11 +44,11 @@ export class HistorySection {
     if (watchers.every(({ isExact }) => isExact)) this.#keys = new KeyFilter();
     let first = Number.POSITIVE_INFINITY;
     for (const watcher of watchers) {
-      this.#index.add(watcher);
+      this.#fanOut.watchers.add(watcher);
       this.#keys?.add(watcher.start);
       first = Math.min(first, watcher.nextRevision);
     }
-    this.#reader = new HistoryReader(store, clock, this.#index, first);
+    this.#reader = new HistoryReader(store, clock, this.#fanOut, first);
     this.#end = Math.min(store.revision, first + watchSectionRevisions.max - 1);
   }
 
@@ -71,7 +72,7 @@ export class HistorySection {
   /** Returns false if there is no more to read. */
   #readStep(): boolean {
     // Watchers get what was read before the compaction, and learn of it afterwards.
-    if (this.#reader.sub === 0 && this.#reader.revision < this.#store.compactRevision) return false;
+    if (!this.#reader.isWithinRevision && this.#reader.revision < this.#store.compactRevision) return false;
     return this.#reader.step(
       (revision) => revision <= this.#end && !this.#isFull && this.#bytes <= this.#bytesMax,
       (recordKey, kv) => this.#add(recordKey, kv),
@@ -83,12 +84,13 @@ export class HistorySection {
     const key = keyTextOf(kv);
     const { keyAt, slice } = this.#reader;
     let event: WatchEvent | undefined;
-    this.#index.visit(key, (set) => {
+    this.#fanOut.step(key, (set) => {
       event ??= eventOf(key, recordKey, kv);
       const bytes = set.append(event, keyAt);
       this.#bytes += bytes;
       slice.spend(1, bytes);
       if (set.revisions.length >= watchResponseRevisions.max) this.#isFull = true;
+      return bytes;
     });
   }
 

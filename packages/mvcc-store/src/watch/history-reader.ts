@@ -5,8 +5,8 @@ import { encodeDeleted } from '../state/key-value.ts';
 import { type StoreState, stateOf } from '../state/store-state.ts';
 import { WorkSlice } from '../state/work-slice.ts';
 import type { Store } from '../store/store.ts';
+import type { FanOut } from './fan-out.ts';
 import { type KeyAt, WatchEvent } from './watch-event.ts';
-import type { WatcherIndex } from './watcher-index.ts';
 
 /** The work of one step, in records. It takes a few milliseconds. */
 export const watchStepRecords = knob('watchStepRecords', 4_000, 1);
@@ -30,11 +30,11 @@ export class HistoryReader {
   readonly #store: Store;
   readonly #clock: Clock;
   readonly #state: StoreState;
-  readonly #watchers: WatcherIndex;
+  readonly #fanOut: FanOut;
   /** For how many records the previous versions have been fetched. */
   #fetchedRecords = Number.POSITIVE_INFINITY;
 
-  constructor(store: Store, clock: Clock, watchers: WatcherIndex, revision: number, sub = 0) {
+  constructor(store: Store, clock: Clock, fanOut: FanOut, revision: number, sub = 0) {
     const state = stateOf(store);
     const floor = state.compactRevision;
     this.revision = revision;
@@ -45,14 +45,19 @@ export class HistoryReader {
     this.#store = store;
     this.#clock = clock;
     this.#state = state;
-    this.#watchers = watchers;
+    this.#fanOut = fanOut;
+  }
+
+  /** Whether some watchers have a part of the current revision. */
+  get isWithinRevision(): boolean {
+    return this.sub > 0 || this.#fanOut.isWithinEvent;
   }
 
   /** Resolves when what the next step needs is in memory, if the disk is slow. Never rejects. */
   async fetch(): Promise<void> {
     const { backend } = this.#state;
     await this.#state.fetchRecords(revisionKey(this.revision, this.sub));
-    if (!backend.isSlow || this.#watchers.previousCount === 0) return;
+    if (!backend.isSlow || this.#fanOut.watchers.previousCount === 0) return;
     const keys = this.#nextPreviousVersions();
     if (keys.length === 0) return;
     const fetched = backend.fetch('key', { keys, isTransient: true });
@@ -71,7 +76,7 @@ export class HistoryReader {
     let records = 0;
     this.slice.begin();
     const visit = (recordKey: Uint8Array, kv: Uint8Array) => {
-      const entry = this.#watchers.wantsPrevious(keyTextOf(kv)) ? state.index.find(keyOf(kv)) : 0;
+      const entry = this.#fanOut.watchers.wantsPrevious(keyTextOf(kv)) ? state.index.find(keyOf(kv)) : 0;
       const stored = entry === 0 ? undefined : state.storedKeyAt(entry, mainOf(recordKey) - 1);
       if (stored !== undefined) keys.push(stored);
       this.slice.spend(1, kv.length);
@@ -87,8 +92,9 @@ export class HistoryReader {
   }
 
   /**
-   * Calls `add` with the next records. `isWanted` is asked before each revision. Returns false if it has refused one,
-   * or all are read. Throws if a page is damaged.
+   * Calls `add` with the next records, and again in the next step with one that the fan-out has not finished.
+   * `isWanted` is asked before each revision. Returns false if it has refused one, or all are read. Throws if a page is
+   * damaged.
    */
   step(isWanted: (revision: number) => boolean, add: (recordKey: Uint8Array, kv: Uint8Array) => void): boolean {
     const { slice } = this;
@@ -102,14 +108,15 @@ export class HistoryReader {
       const revision = mainOf(recordKey);
       if (revision > end) return false;
       if (revision > this.revision) this.#moveTo(revision);
-      if (this.sub === 0 && !isWanted(revision)) stop = 'refused';
+      if (!this.isWithinRevision && !isWanted(revision)) stop = 'refused';
       else if (records > 0 && (records === recordsMax || slice.isOver)) stop = 'paused';
       if (stop !== undefined) return false;
       records++;
       slice.spend(1, kv.length);
       add(recordKey, kv);
-      this.sub = subOf(recordKey) + 1;
-      return true;
+      if (this.#fanOut.isWithinEvent) stop = 'paused';
+      else this.sub = subOf(recordKey) + 1;
+      return stop === undefined;
     };
     slice.begin();
     this.#store.visitHistory(this.revision, visit, this.sub);

@@ -11,7 +11,12 @@ const keys = Array.from({ length: 40 }, (_, at) => `k${10 + at}`);
 const revision = keys.length + 2;
 const deletions = keys.map((key) => `-${key} ${revision} (old ${key})`).join(', ');
 
-const small: Record<string, number> = { watchStepRecords: 8, keptPreviousVersions: 1, deliveriesPerTurn: 2 };
+const small: Record<string, number> = {
+  watchStepRecords: 8,
+  keptPreviousVersions: 1,
+  deliveriesPerTurn: 2,
+  fanOutSets: 2,
+};
 beforeEach(() => turnKnobs((name) => small[name]));
 afterEach(() => turnKnobs());
 
@@ -50,7 +55,7 @@ it('a revision that is published over several turns arrives whole, also if it is
       .replaceAll(/0@\d+: /g, ''),
   ).toBe(`${deletions}, ${again}`);
   expect(latecomer.take()).toEqual([`0@${revision + 1}: ${again}`]);
-  expect(hub.busy).toBeUndefined();
+  expect(hub.room()).toBeUndefined();
 });
 
 it('a watcher that has begun to catch up over a revision gets all of it, although it is compacted meanwhile', async () => {
@@ -99,6 +104,41 @@ it('many watchers of a key are served over several turns, and a request for prog
   const events = [`0@${revision}: +k10=a ${revision} (old k10)`, `0@${revision + 1}: +k10=b ${revision + 1} (a)`];
   expect(last.take()).toEqual([...events, `progress ${revision + 1}`]);
   for (const listener of listeners.slice(0, -1)) expect(listener.take()).toEqual(events);
+});
+
+it('writes go on while a large revision is published, but not so fast that the watchers stay behind', async () => {
+  const { store, clock, hub, listen } = await openFilled();
+  const listener = listen();
+  store.deleteRange(remove('k', 'l'));
+  const write = async () => {
+    let written = 0;
+    for (; listener.heard.length === 0; written++) {
+      await hub.room();
+      store.put(put('other'));
+    }
+    return written;
+  };
+  const written = await settle(clock, write());
+  expect(written).toBeGreaterThan(keys.length / 4);
+  expect(written).toBeLessThan(keys.length);
+  expect(listener.take()).toEqual([`0@${revision}: ${deletions}`]);
+});
+
+it.each([0, revision])('an event reaches each of many ranges once, for watchers from revision %i', async (start) => {
+  const { store, clock, hub } = await openFilled();
+  const listener = new Listener(hub);
+  const ids = Array.from({ length: 9 }, (_, id) => id);
+  const watchAll = () => {
+    for (const id of ids) listener.watch(id, 'k10', `k10/${id}`, { prevKv: true, startRevision: start });
+  };
+  if (start === 0) watchAll();
+  store.put(put('k10', 'a'));
+  if (start > 0) watchAll();
+  hub.flush();
+  expect(listener.take()).toEqual([]);
+  expect(listener.source.progressRevision(0n) ?? 0).toBeLessThan(revision);
+  await clock.advance(1_000);
+  expect(listener.take().sort()).toEqual(ids.map((id) => `${id}@${revision}: +k10=a ${revision} (old k10)`));
 });
 
 it('a hub that is closed in the middle of a revision lets the store close', async () => {

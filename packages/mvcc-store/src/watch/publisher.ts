@@ -4,6 +4,7 @@ import { stateOf } from '../state/store-state.ts';
 import { WorkSlice } from '../state/work-slice.ts';
 import type { Store } from '../store/store.ts';
 import type { Change } from '../write/writing.ts';
+import { FanOut } from './fan-out.ts';
 import { eventOf, HistoryReader, isDamage, watchStepRecords } from './history-reader.ts';
 import { type KeyAt, WatchEvent } from './watch-event.ts';
 import { deliver, type Watcher, type WatcherSet } from './watcher.ts';
@@ -16,6 +17,9 @@ const gatheredBytesMax = 1024 * 1024;
 const deliveriesPerTurn = knob('deliveriesPerTurn', 1_000, 1);
 /** Handing this many bytes to a sink takes as long as another delivery. It copies only short parts. */
 const bytesPerDelivery = 256 * 1024;
+
+/** Changes that may be written for each record of the backlog that is read. Below 1, so that the backlog shrinks. */
+const writtenPerRead = 0.5;
 
 export interface PublisherDelegate {
   /** A watcher has missed events, because its stream is paused. */
@@ -41,9 +45,14 @@ export class Publisher {
   deliveredEvents = 0;
   /** Resolves when there is neither a backlog nor a delivery under way; undefined if there is none. */
   busy: Promise<void> | undefined;
+  /** Changes that may be written while the publisher is busy. Negative after a revision with more. */
+  #allowance = 0;
+  /** Resolves when there is an allowance again. Set while a writer waits for that. */
+  #room: PromiseWithResolvers<void> | undefined;
   readonly #store: Store;
   readonly #clock: Clock;
   readonly #watchers: WatcherIndex;
+  readonly #fanOut: FanOut;
   readonly #delegate: PublisherDelegate;
   readonly #keyAt: KeyAt;
   readonly #dirty = new Set<WatcherSet>();
@@ -61,6 +70,7 @@ export class Publisher {
     this.#store = store;
     this.#clock = clock;
     this.#watchers = watchers;
+    this.#fanOut = new FanOut(watchers);
     this.#delegate = delegate;
     this.#keyAt = (key, revision) => store.keyAt(key, revision, true);
     this.#seenRevision = store.revision;
@@ -73,17 +83,25 @@ export class Publisher {
     return waiting === undefined ? this.#store.revision : waiting - 1;
   }
 
+  /** Undefined if more may be written now; otherwise resolves when it may. */
+  room(): Promise<void> | undefined {
+    if (this.busy === undefined || this.#allowance >= 1) return undefined;
+    this.#room ??= Promise.withResolvers();
+    return this.#room.promise;
+  }
+
   /** Takes the changes of the next revision. */
   note(revision: number, changes: readonly Change[]): void {
     if (this.#hasGatheredEnough) this.flush();
     this.#seenRevision = revision;
+    if (this.busy !== undefined) this.#allowance -= changes.length;
     if (this.#watchers.size === 0 || this.#backlog !== undefined) return;
     // The commit of a large revision follows in this turn, which is work enough.
     const beginsNow = this.#delivery === undefined && changes.length <= watchStepRecords.max;
     const gathered = beginsNow ? this.#gatherSome(revision, changes) : 0;
     if (gathered < changes.length) {
       mark('changes are published over several turns');
-      this.#backlog = new HistoryReader(this.#store, this.#clock, this.#watchers, revision, gathered);
+      this.#backlog = new HistoryReader(this.#store, this.#clock, this.#fanOut, revision, gathered);
       this.busy ??= this.#work();
     } else if (this.gatheredEvents > 0 && !this.#flushIsDue) {
       this.#flushIsDue = true;
@@ -129,28 +147,39 @@ export class Publisher {
   }
 
   get #isWithinRevision(): boolean {
-    return this.#backlog !== undefined && this.#backlog.sub > 0;
+    return this.#backlog?.isWithinRevision === true;
   }
 
   async #work(): Promise<void> {
     do {
-      // Writes wait meanwhile, so this is as urgent as applying them.
+      // Writes are slowed meanwhile, so this is as urgent as applying them.
       await this.#store.sharing.turns.next();
       if (this.#delivery === undefined && this.#store.backend.isSlow) await this.#backlog?.fetch();
       if (this.#delivery === undefined && this.#backlog !== undefined) this.#readBacklog(this.#backlog);
       this.flush();
+      if (this.#allowance >= 1) this.#makeRoom();
     } while (this.#delivery !== undefined || this.#backlog !== undefined);
     this.busy = undefined;
+    this.#allowance = 0;
+    this.#makeRoom();
     this.#delegate.finished();
   }
 
+  #makeRoom(): void {
+    this.#room?.resolve();
+    this.#room = undefined;
+  }
+
   #readBacklog(backlog: HistoryReader): void {
+    // What writers have left unused is not saved up.
+    this.#allowance = Math.min(this.#allowance, 1);
     try {
       const hasMore = backlog.step(
         () => true,
         (recordKey, kv) => {
           const key = keyTextOf(kv);
           this.#gather(key, () => eventOf(key, recordKey, kv), undefined, backlog);
+          if (!this.#fanOut.isWithinEvent) this.#allowance += writtenPerRead;
         },
       );
       if (!hasMore || this.#watchers.size === 0) this.#endBacklog();
@@ -163,9 +192,10 @@ export class Publisher {
   #endBacklog(): void {
     this.#backlog?.close();
     this.#backlog = undefined;
+    this.#fanOut.clear();
   }
 
-  /** Gathers changes for as long as one slice allows. Returns their number. */
+  /** Gathers changes for as long as one slice allows. Returns how many are complete. */
   #gatherSome(revision: number, changes: readonly Change[]): number {
     const source = {
       keyAt: this.#keyAt,
@@ -177,6 +207,7 @@ export class Publisher {
       const { key, isDelete, before } = change;
       source.slice?.spend(1);
       this.#gather(key, () => new WatchEvent(key, revision, isDelete, change.kv), before, source);
+      if (this.#fanOut.isWithinEvent) break;
       gathered++;
     }
     return gathered;
@@ -185,7 +216,7 @@ export class Publisher {
   #gather(key: string, create: () => WatchEvent, before: Uint8Array | undefined, { keyAt, slice }: Source): void {
     let event: WatchEvent | undefined;
     let damage: Damage | undefined;
-    this.#watchers.visit(key, (set) => {
+    this.#fanOut.step(key, (set) => {
       if (event === undefined) {
         event = create();
         this.#gatheredBytes += event.kv.length + (before?.length ?? 0);
@@ -199,6 +230,7 @@ export class Publisher {
       const bytes = set.append(event, keyAt);
       slice?.spend(1, bytes);
       this.#dirty.add(set);
+      return bytes;
     });
     // Wait until the visit is over, because cancelling watchers changes the index.
     if (damage !== undefined) for (const watcher of damage.watchers) this.#delegate.failed(watcher, damage.error);

@@ -152,13 +152,13 @@ export class WatchHub {
   }
 
   /**
-   * Resolves when watchers that are up to date have all changes so far; undefined unless that takes several turns.
-   * Writes are safe meanwhile, but a writer that never waits makes these watchers lag, and holds up compactions.
+   * Undefined if more may be written now; otherwise resolves when it may. Writes are safe at any time, but a writer
+   * that never waits makes watchers lag, and holds up compactions.
    *
    * @internal
    */
-  get busy(): Promise<void> | undefined {
-    return this.#publisher.busy;
+  room(): Promise<void> | undefined {
+    return this.#publisher.room();
   }
 
   /** Closes all streams without notifying their sinks. */

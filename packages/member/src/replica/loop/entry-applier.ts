@@ -103,7 +103,7 @@ export class EntryApplier {
     for (const entry of entries) {
       if (entry.index <= consistentIndex.index) continue;
       const mayStop = mayPause && consistentIndex.index > before;
-      if (mayStop && (state.watchHub.busy || clock.monotonicMs() > untilMs)) return false;
+      if (mayStop && (state.watchHub.room() || clock.monotonicMs() > untilMs)) return false;
       mayPause &&= entry.type === EntryType.EntryNormal;
       if (entry.type !== EntryType.EntryNormal) this.#applyConfChange(entry);
       else if (!this.#applyNormal(entry)) return false;
