@@ -59,6 +59,9 @@ const rangeOf = (init: Partial<RangeRequest>): RequestOp => ({
 const deletionOf = (init: Partial<DeleteRangeRequest>): RequestOp => ({
   request: { case: 'requestDeleteRange', value: DeleteRangeRequest.create(init) },
 });
+const txnOf = (success: RequestOp[]): RequestOp => ({
+  request: { case: 'requestTxn', value: { compare: [], success, failure: [] } },
+});
 const byValue = { ...data, sortTarget: SortTarget.Value, sortOrder: SortOrder.Descend };
 const allValuesEqual = Compare.create({ ...data, target: CompareTarget.Value, targetUnion: { case: 'value', value } });
 const other = { key: latin1('other'), value };
@@ -152,10 +155,7 @@ export async function backUp(bench: Workbench): Promise<void> {
   await bench.until(() => bench.services.backups?.status.savedRevision === bench.revision);
 }
 
-/**
- * A case that reads the backup of the data after it was deleted. Opening it, which may take several calls, is not
- * measured: the keys of a database that is loaded are sorted and indexed in a few long steps.
- */
+/** A case that reads the backup of the data after it was deleted. Opening it may take several calls. */
 function fromBackup<Request, Response extends { opening: unknown }>(
   method: MethodDescriptor<Request, Response>,
   request: Partial<Request>,
@@ -164,8 +164,9 @@ function fromBackup<Request, Response extends { opening: unknown }>(
     await backUp(bench);
     const moment = { atMs: 0, revision: bench.revision };
     await bench.call(kv.DeleteRange, data);
-    while ((await bench.call(method, { ...request, moment })).opening !== undefined);
-    await bench.measured(() => bench.call(method, { ...request, moment }));
+    await bench.measured(async () => {
+      while ((await bench.call(method, { ...request, moment })).opening !== undefined);
+    });
     await bench.start();
   };
   return { 'deleted keys': reading };
@@ -195,6 +196,17 @@ export const methodCases: { readonly [Service in keyof Services]: Record<keyof S
           for (const hear of watchers) await hear(1);
         });
       },
+      'many watched ranges contain the key': async (bench) => {
+        const startRevision = bench.revision + 1;
+        const ranges = Array.from({ length: bench.size / 5 }, (_, at) => keysOf('data/0', `data/0/${at}`));
+        const watchers = ranges.map((range) => bench.watch(range));
+        await bench.untilWatching();
+        await bench.measured(async () => {
+          await bench.call(kv.Put, oneKey);
+          for (const hear of watchers) await hear(1);
+          for (const hear of ranges.map((range) => bench.watch({ ...range, startRevision }))) await hear(1);
+        });
+      },
       'a user adds to a large lease': after(changeRoles, calling(kv.Put, oneKey, 'app')),
     },
     DeleteRange: {
@@ -206,6 +218,14 @@ export const methodCases: { readonly [Service in keyof Services]: Record<keyof S
       'compares and reads': (bench) => bench.measured(() => txnSucceeds(bench, [rangeOf(data)])),
       'compares, writes and reads': (bench) =>
         bench.measured(() => txnSucceeds(bench, [putOf(other), rangeOf(data), rangeOf(byValue)])),
+      'nests an operation for each key': (bench) => {
+        const nested = Array.from({ length: bench.size / 50 }, (_, first) => {
+          const keys = Array.from({ length: 25 }, (_, at) => latin1(`data/${first * 25 + at}`));
+          const puts = keys.map((key) => putOf({ key, value, ignoreLease: true, prevKv: true }));
+          return txnOf([...puts, ...keys.map((key) => rangeOf({ key, rangeEnd: key, countOnly: true }))]);
+        });
+        return bench.measured(() => bench.call(kv.Txn, { success: nested }));
+      },
       'deletes under a watcher': (bench) =>
         bench.measuredUnderWatcher(() => txnSucceeds(bench, [deletionOf({ ...data, prevKv: true })])),
     },

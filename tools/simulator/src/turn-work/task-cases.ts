@@ -1,4 +1,5 @@
 import type { MemberSettings, TaskName } from '@quorate/member/internal';
+import { assert } from '@quorate/ports';
 import { services } from '@quorate/protocol';
 import { after, backUp, type Case, type Cases } from './method-cases.ts';
 import { dataLease, type Workbench } from './workbench.ts';
@@ -23,6 +24,19 @@ const forMs = (ms: number) => (bench: Workbench) => {
 const always: Cases = { 'an idle member': (bench) => bench.measured(() => bench.until(forMs(5_000)(bench))) };
 
 const overwrite: Case = (bench) => bench.writeData(dataLease);
+
+/** A start loads its database in the same way. */
+export const loadingCases: Cases = {
+  'a snapshot takes the place of the database': async (bench) => {
+    const { disk, member } = bench;
+    const [path, received] = ['/data/member/snap/db', '/data/member/snap/received'];
+    await bench.settle(member.state.flush());
+    disk.place(received, disk.contents(path) as Uint8Array);
+    await bench.measured(() => bench.settle(member.state.replace(path, () => disk.rename(received, path))));
+    assert(member.state.lessor.keyCount(dataLease) === bench.size, 'all keys are attached to their lease');
+    await bench.start();
+  },
+};
 
 /** What to run for each background task. The compiler keeps this complete. */
 export const taskCases: Readonly<Record<TaskName, Cases>> = {

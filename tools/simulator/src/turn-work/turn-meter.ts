@@ -9,6 +9,9 @@ import { VirtualClock } from '@quorate/simulated-ports';
 /** The methods that a loop over records cannot avoid, by what they count. */
 const counted = {
   'keys of the index': [KeyEntries, 'isDeleted', 'main', 'key', 'compact'],
+  'searches in the index': [KeyEntries, 'seek'],
+  'sorted keys': [KeyEntries, 'orderedWord', 'commonWords'],
+  'placed pages': [Page, 'place'],
   'records of pages': [Page, 'value'],
   'checked pages': [Page, 'validate'],
   'written records': [Backend, 'put', 'delete'],

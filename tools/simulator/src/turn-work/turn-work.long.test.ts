@@ -2,7 +2,7 @@ import { turnKnobs } from '@quorate/ports';
 import { methodRows } from '@quorate/protocol/internal';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Case, type Cases, methodCases } from './method-cases.ts';
-import { taskCases } from './task-cases.ts';
+import { loadingCases, taskCases } from './task-cases.ts';
 import type { Work } from './turn-meter.ts';
 import { Workbench } from './workbench.ts';
 
@@ -17,20 +17,24 @@ const slowReadsMax = 20;
 
 /** With these, the smaller size fills every slice. */
 const smallSlices: Readonly<Record<string, number>> = {
+  attachedPerSlice: 20,
   baseBatchRecords: 1,
   batchKeys: 25,
   checksPerSlice: 10,
   holdersPerSlice: 10,
   eventPartBytes: 4_096,
+  unplacedPages: 4,
   usageSliceKeys: 50,
   copyChunkBytes: 16_384,
   defragmentCommitBytes: 16_384,
   defragmentPages: 4,
   deliveriesPerTurn: 10,
   encodedSliceBytes: 1_024,
+  fanOutSets: 10,
   fetchedKeys: 25,
   fetchedPages: 4,
   indexSliceEntries: 50,
+  indexSortEntries: 50,
   keptPreviousVersions: 10,
   leaseSliceItems: 20,
   rangeSliceBytes: 8_192,
@@ -47,10 +51,11 @@ const casesOfMethods = Object.entries(methodCases).flatMap(([service, methods]) 
   Object.entries<Cases>(methods).map(([method, cases]) => [`/${service}/${method}`, cases] as const),
 );
 
-const all = [...casesOfMethods, ...Object.entries(taskCases)].flatMap(([subject, cases]) =>
-  Object.entries<Case | string>(cases).flatMap(([name, run]) =>
-    typeof run === 'string' ? [] : [[`${subject}: ${name}`, run] as const],
-  ),
+const all = [...casesOfMethods, ...Object.entries({ ...taskCases, loading: loadingCases })].flatMap(
+  ([subject, cases]) =>
+    Object.entries<Case | string>(cases).flatMap(([name, run]) =>
+      typeof run === 'string' ? [] : [[`${subject}: ${name}`, run] as const],
+    ),
 );
 
 it('every row of the method table has cases, or a reason to have none', () => {
@@ -59,7 +64,7 @@ it('every row of the method table has cases, or a reason to have none', () => {
 });
 
 describe.each([
-  ['fast', false, /^\/(etcdserverpb|grpc|v3lockpb)/],
+  ['fast', false, /^\/(etcdserverpb|grpc|v3lockpb)|^loading/],
   ['slow', true, /Txn: compares, writes|DeleteRange: under a watcher/],
 ])('the largest turn does not grow with the data, on a %s disk', (_, isSlow, usualCases) => {
   const benches = sizes.map((size) => new Workbench(size));
