@@ -14,10 +14,10 @@ type Files<Name extends keyof typeof fs> = Pick<typeof fs, Name>;
 export const databaseFiles: Files<'readSync'> = fs;
 
 /**
- * Appends log lines, so that a crash loses none and an audit line precedes its response. Pipes and terminals do not
- * block. Files take a line into the system's cache, and a rotation renames one file and creates one.
+ * Opens logs at the start, and writes to pipes and terminals, which do not block. A file gets its lines in this way
+ * only until its own thread has started, or if the process may have no threads.
  *
- * Used by: line-writer.ts, open-log-output.ts, rotating-file.ts
+ * Used by: log-calls.ts, open-log-output.ts, rotating-file.ts
  */
 export const logFiles: Files<
   'openSync' | 'writeSync' | 'fstatSync' | 'lstatSync' | 'statSync' | 'ftruncateSync' | 'renameSync' | 'closeSync'
@@ -31,7 +31,7 @@ export const logFiles: Files<
 export const lastWords: Files<'writeSync' | 'fstatSync'> = fs;
 
 /**
- * Waits for the reader of a log when the process ends, where there is no event loop any more.
+ * Waits for the last lines of a log when it is closed, or when the process ends and has no event loop any more.
  *
  * Used by: gap-recorder.ts
  */

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { Worker } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import type { FileCalls, Finish } from './file-calls.ts';
 
 /** The most that one call writes. Copying it takes a millisecond, and only the part that is used takes memory. */
@@ -7,14 +7,14 @@ const sharedBytes = 4 * 1024 * 1024;
 
 /** Makes each call that it is sent, and responds with the result, or with the error in an array. */
 const threadSource = `
-const { parentPort, workerData: shared } = process.getBuiltinModule('node:worker_threads');
+const { parentPort, workerData: { shared, port } } = process.getBuiltinModule('node:worker_threads');
 const fs = process.getBuiltinModule('node:fs');
 const write = (descriptor, from, bytes, at) => fs.writeSync(descriptor, shared, from, bytes, at);
-parentPort.on('message', ([name, ...values]) => {
+port.on('message', ([name, ...values]) => {
   try {
-    parentPort.postMessage((name === 'write' ? write : fs[name + 'Sync'])(...values));
+    port.postMessage((name === 'write' ? write : fs[name + 'Sync'])(...values));
   } catch (error) {
-    parentPort.postMessage([{ ...error, message: error.message }]);
+    port.postMessage([{ ...error, message: error.message }]);
   }
 });
 parentPort.postMessage('ready');`;
@@ -26,6 +26,7 @@ parentPort.postMessage('ready');`;
  */
 export class FileThread implements FileCalls {
   readonly #worker: Worker;
+  readonly #port: MessagePort;
   readonly #shared: Uint8Array;
   /** Who waits for the calls that were sent, oldest first. */
   readonly #sent: Finish<never>[] = [];
@@ -35,12 +36,15 @@ export class FileThread implements FileCalls {
   #failure: Error | undefined;
   #isStopping = false;
 
-  /** Rejects if this process may not start threads. */
-  static async start(): Promise<FileThread> {
+  /** Rejects if this process may not start threads. Debuggers show `name`. */
+  static async start(name: 'wal' | 'log'): Promise<FileThread> {
     const shared = new Uint8Array(new SharedArrayBuffer(sharedBytes));
+    const { port1, port2 } = new MessageChannel();
     const worker = new Worker(threadSource, {
+      name,
       eval: true,
-      workerData: shared,
+      workerData: { shared, port: port2 },
+      transferList: [port2],
       // It loads none of the program's hooks, leaves its outputs alone, and does not own the files that it opens.
       execArgv: [],
       env: {},
@@ -50,15 +54,14 @@ export class FileThread implements FileCalls {
       resourceLimits: { maxYoungGenerationSizeMb: 1 },
     });
     await once(worker, 'message');
-    return new FileThread(worker, shared);
+    return new FileThread(worker, port1, shared);
   }
 
-  private constructor(worker: Worker, shared: Uint8Array) {
+  private constructor(worker: Worker, port: MessagePort, shared: Uint8Array) {
     this.#worker = worker;
+    this.#port = port;
     this.#shared = shared;
-    worker.on('message', (response) => {
-      this.#finish(Array.isArray(response) ? Object.assign(new Error(), response[0]) : null, response);
-    });
+    port.on('message', (response) => this.#receive(response)).unref();
     worker.on('error', (error: Error) => (this.#failure = error));
     worker.on('exit', () => {
       this.#failure ??= new Error('its thread has ended');
@@ -90,6 +93,17 @@ export class FileThread implements FileCalls {
     this.#send(['write', descriptor, from, this.#usedBytes - from, at], finish);
   }
 
+  /** Makes a call of `node:fs` by its name, such as `lstat`. Its result arrives without methods. */
+  call(name: string, values: readonly unknown[], finish: Finish<unknown>): void {
+    this.#send([name, ...values], finish);
+  }
+
+  /** Finishes the oldest call if it is done. For the end of the process, when no events are delivered any more. */
+  poll(): void {
+    const received = receiveMessageOnPort(this.#port);
+    if (received !== undefined) this.#receive(received.message);
+  }
+
   /** Ends the thread after its last call. Resolves when it has ended, or at once if a call is left, which may hang. */
   async stop(): Promise<void> {
     this.#isStopping = true;
@@ -99,8 +113,12 @@ export class FileThread implements FileCalls {
   #send(call: unknown[], finish: Finish<never>): void {
     // A call keeps the process alive, as in the pool.
     if (this.#sent.push(finish) === 1) this.#worker.ref();
-    if (this.#failure === undefined) this.#worker.postMessage(call);
+    if (this.#failure === undefined) this.#port.postMessage(call);
     else process.nextTick(() => this.#finish(this.#failure as Error, undefined));
+  }
+
+  #receive(response: unknown): void {
+    this.#finish(Array.isArray(response) ? Object.assign(new Error(), response[0]) : null, response);
   }
 
   #finish(error: Error | null, value: unknown): void {

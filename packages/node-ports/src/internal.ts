@@ -1,2 +1,3 @@
+export { FileThread } from './file-thread.ts';
 export { MemberDisk } from './member-disk.ts';
 export { noteBlocked, noteWork, type Stall, watchStalls } from './stall-watch.ts';

@@ -12,7 +12,7 @@ export class MemberDisk extends NodeDisk {
   /** @param onNoThread is told why the thread cannot be started. The log then shares the pool. */
   constructor(onNoThread: (error: unknown) => void) {
     super();
-    this.#thread = FileThread.start().catch((error) => void onNoThread(error));
+    this.#thread = FileThread.start('wal').catch((error) => void onNoThread(error));
     this.urgent = new DiskWrites(this.#thread.then((thread) => thread ?? poolCalls));
   }
 

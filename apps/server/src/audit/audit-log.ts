@@ -6,7 +6,7 @@ import type { LogOutput } from '../logging/line-writer.ts';
 /** Longest recorded address of a client that another member reports, in characters. */
 const addressLengthMax = 128;
 
-/** A file or a pipe with one JSON line per request. A response leaves after its line, unless the reader is stuck. */
+/** A file or a pipe with one JSON line per request. A response leaves after its line, unless the output is stuck. */
 export class AuditLog {
   readonly #output: GapRecorder;
   readonly #nowMs: () => number;

@@ -61,14 +61,19 @@ export async function startMember(options: StartMemberOptions = {}): Promise<Emb
   const ended = Promise.withResolvers<void>();
   // Avoids an unhandled rejection if nobody uses this promise.
   ended.promise.catch(() => {});
-  const served = await serveMember(config, logOf(options, config), {
+  const log = logOf(options, config);
+  // A log file has a thread, which must not outlive the member.
+  const closeLog = () => log.close();
+  const serving = serveMember(config, log, {
     isEmbedded: true,
     memoryDisk: isInMemory ? new SimulatedDisk() : undefined,
     signal,
     onEnd: (end) =>
       ended.reject(end.kind === 'failed' ? end.error : new Error('the member was removed from the cluster')),
   });
-  const stop = () => served.stop().then(ended.resolve);
+  serving.then(() => ended.promise).then(closeLog, closeLog);
+  const served = await serving;
+  const stop = () => served.stop().finally(closeLog).then(ended.resolve);
   const cancel = () => void Promise.allSettled([served.stop()]).then(() => ended.reject(signal?.reason));
   using _cancellation = signal && addAbortListener(signal, cancel);
   await Promise.race([served.ready, ended.promise]);

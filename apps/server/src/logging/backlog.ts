@@ -1,9 +1,6 @@
 /** What may wait for one reader, in bytes: some 40,000 lines. */
 const backlogBytesMax = 8 * 1024 * 1024;
 
-/** Up to this size, a pipe takes a write whole or not at all, so lines of other writers do not land within it. */
-const chunkBytesMax = 4096;
-
 /** Lines that are written together. */
 export interface Chunk {
   text: string;
@@ -17,13 +14,18 @@ export interface Chunk {
 /** Lines that wait for a reader. The newest are kept, because they say why a process has ended. */
 export class Backlog {
   readonly chunks: Chunk[] = [];
+  readonly #chunkBytesMax: number;
   #bytes = 0;
+
+  constructor(chunkBytesMax: number) {
+    this.#chunkBytesMax = chunkBytesMax;
+  }
 
   /** Returns the chunks that had to make room. */
   add(text: string): Chunk[] {
     const bytes = Buffer.byteLength(text);
     const last = this.chunks.at(-1);
-    if (last === undefined || last.bytes + bytes > chunkBytesMax) {
+    if (last === undefined || last.bytes + bytes > this.#chunkBytesMax) {
       this.chunks.push({ text, bytes, sinceMs: performance.now() });
     } else {
       last.text += text;

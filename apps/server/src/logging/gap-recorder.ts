@@ -1,6 +1,7 @@
 import { sleepAtExit } from '@quorate/node-ports/internal/blocking';
 import { Backlog, type Chunk } from './backlog.ts';
 import type { LogOutput, Loss, Outcome } from './line-writer.ts';
+import { pipeWriteBytesMax } from './log-calls.ts';
 
 /** Lines that an output has lost in a row. */
 export interface Gap {
@@ -28,7 +29,7 @@ const waitMsMax = 1_000;
 const slowPollMs = 1;
 const stuckPollMs = 50;
 
-/** Chunks written in one turn of the event loop: a megabyte. */
+/** Chunks written to a pipe in one turn of the event loop: a megabyte. */
 const chunksPerTurn = 256;
 
 /** How long the end of the process waits for readers, in milliseconds. Until then it keeps its ports and locks. */
@@ -47,13 +48,13 @@ export function writeLastWords(): void {
 }
 
 /**
- * Passes lines to an output in order, and keeps them while its reader pauses. Counts the lines that are lost, because
+ * Passes lines to an output in order, and keeps them while its reader or its disk pauses. Counts the lines that are lost, because
  * the output fails or too many wait. Once it works again, the first line in it says what is missing.
  */
 export class GapRecorder {
   readonly #output: LogOutput;
   readonly #options: GapOptions;
-  readonly #backlog = new Backlog();
+  readonly #backlog: Backlog;
   /** What the output has taken only in part, and since when. With `gap`, that is the line about this gap. */
   #paused: { readonly sinceMs: number; readonly chunk?: Chunk; readonly gap?: Gap } | undefined;
   #gap: Gap | undefined;
@@ -64,6 +65,8 @@ export class GapRecorder {
   constructor(output: LogOutput, options: GapOptions) {
     this.#output = output;
     this.#options = options;
+    this.#backlog = new Backlog(output.calls?.writeBytesMax ?? pipeWriteBytesMax);
+    if (output.calls) output.calls.onReady = () => this.resume();
   }
 
   /** Lines lost since the start. */
@@ -104,11 +107,16 @@ export class GapRecorder {
     this.#schedule();
   }
 
-  /** Lines that wait are still written. */
+  /** Lines that wait are still written. A file has them on return, unless it is stuck, since its owner may read it. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.resume();
+    const untilMs = performance.now() + waitMsMax;
+    while (this.#output.calls?.isForFile && behind.has(this) && !this.#isStuck && performance.now() < untilMs) {
+      sleepAtExit(slowPollMs);
+      this.resume();
+    }
   }
 
   /** Returns whether there may be more to write. */

@@ -2,6 +2,7 @@ import { constants } from 'node:fs';
 import { logFiles } from '@quorate/node-ports/internal/blocking';
 import type { LogRotation } from '../config/server-config.ts';
 import { appending, LineWriter, type LogOutput } from './line-writer.ts';
+import { LogCalls } from './log-calls.ts';
 import { RotatingFile } from './rotating-file.ts';
 
 /** The descriptors for standard output and standard error, which stay open. */
@@ -26,13 +27,24 @@ export function openLogFile(path: string, rotation: LogRotation | undefined): Lo
     // A named pipe can only be opened once it has a reader. Until then its lines wait.
     if ((error as NodeJS.ErrnoException).code !== 'ENXIO' || !logFiles.statSync(path).isFIFO()) throw error;
   }
-  return outputOf(new LineWriter(open, true), () => descriptor !== undefined && logFiles.closeSync(descriptor));
+  const calls = callsFor(descriptor).start();
+  return outputOf(new LineWriter(open, true, calls), () => calls.close(descriptor));
 }
 
 function standardOutput(standard: 1 | 2): LogOutput {
   const descriptor = standardDescriptors.get(standard) ?? withoutBlocking(standard);
   standardDescriptors.set(standard, descriptor);
-  return outputOf(new LineWriter(() => descriptor), () => {});
+  const calls = callsFor(descriptor);
+  return outputOf(new LineWriter(() => descriptor, false, calls), () => calls.close());
+}
+
+function callsFor(descriptor: number | undefined): LogCalls {
+  try {
+    return new LogCalls(descriptor !== undefined && logFiles.fstatSync(descriptor).isFile() ? 'file' : 'pipe');
+  } catch {
+    // The process was started without this output, so its lines are lost either way.
+    return new LogCalls('pipe');
+  }
 }
 
 /**
@@ -50,5 +62,5 @@ function withoutBlocking(standard: 1 | 2): number {
 }
 
 function outputOf(writer: LineWriter, close: () => void): LogOutput {
-  return { write: (lines) => writer.write(lines), resume: () => writer.resume(), close };
+  return { write: (lines) => writer.write(lines), resume: () => writer.resume(), calls: writer.calls, close };
 }
