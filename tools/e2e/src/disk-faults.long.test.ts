@@ -121,3 +121,17 @@ describe(`one of three members (disk: ${diskWay()})`, () => {
     for (const member of others) member.assertCleanLog();
   });
 });
+
+// The next commit of the database would end the member too, but only after the put has been acknowledged.
+it('a put that the WAL cannot take is not acknowledged', async () => {
+  await using play = await alone({ bytes, way: 'injected' });
+  const { member, load } = play;
+  const etcdctl = new Etcdctl('3.5', [member.endpoint]);
+  await load.stop();
+  // Leaves nothing to commit.
+  await etcdctl.output(['defrag']);
+  member.disk.fill();
+  const ending = expectEnds(member, /\.wal\b.*ENOSPC|ENOSPC.*\.wal\b/);
+  const [{ stdout }] = await Promise.all([etcdctl.run(['put', 'k', 'v']), ending]);
+  expect(stdout).toBe('');
+});

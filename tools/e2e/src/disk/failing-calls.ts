@@ -3,6 +3,9 @@
 // contains `EIO`, the next read in the background fails, and the file is emptied.
 
 import fs from 'node:fs';
+import { relayWalCalls } from './relay-wal-calls.ts';
+
+relayWalCalls();
 
 const control = process.env.QUORATE_E2E_DISK_FAULT ?? '';
 const messages: Readonly<Record<string, string>> = {

@@ -2,6 +2,9 @@
 // synced. Killing the member then has the effect of a power cut: everything that was not synced is lost.
 
 import fs from 'node:fs';
+import { relayWalCalls } from './relay-wal-calls.ts';
+
+relayWalCalls();
 
 type Change = { readonly position: number; readonly bytes: Buffer } | { readonly size: number };
 type Callback<T> = (error: NodeJS.ErrnoException | null, value?: T) => void;
