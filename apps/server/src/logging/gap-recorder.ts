@@ -48,8 +48,8 @@ export function writeLastWords(): void {
 }
 
 /**
- * Passes lines to an output in order, and keeps them while its reader or its disk pauses. Counts the lines that are lost, because
- * the output fails or too many wait. Once it works again, the first line in it says what is missing.
+ * Passes lines to an output in order, and keeps them while its reader or its disk pauses. Counts the lines that are
+ * lost, because the output fails or too many wait. Once it works again, the first line in it says what is missing.
  */
 export class GapRecorder {
   readonly #output: LogOutput;

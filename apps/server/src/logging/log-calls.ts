@@ -2,7 +2,7 @@ import { constants, type Stats } from 'node:fs';
 import { FileThread, noteBlocked } from '@quorate/node-ports/internal';
 import { logFiles } from '@quorate/node-ports/internal/blocking';
 
-/** Work on a log. It yields whenever it has to wait, and is continued by events or, at the process's end, by polling. */
+/** Work on a log. It yields whenever it has to wait. Unlike a promise, it can be continued without an event loop. */
 export type LogSteps<Result> = Generator<undefined, Result, void>;
 
 export type FileFacts = Pick<Stats, 'mode' | 'nlink' | 'size'>;

@@ -10,7 +10,7 @@ import { interruption, writeInSlices } from '../write/write-in-slices.ts';
 import { type ChangeListener, Writing } from '../write/writing.ts';
 import { deletionBatchMaxDefault, type StoreOptions } from './store-options.ts';
 
-/** Applies requests that write: each is checked, written as one revision, and then published. `Store` describes them. */
+/** Applies the writes of a `Store`: each is checked, written as one revision, and then published. */
 export class StoreWrites {
   readonly listeners: Listeners<ChangeListener> = new Listeners();
   readonly #host: TxnHost;

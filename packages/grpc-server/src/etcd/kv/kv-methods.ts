@@ -48,9 +48,14 @@ export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions, { t
     }),
     unaryEncoded(kv.Txn, (request, raw, call) => {
       const rest = checkTxn(request, options.maxTxnOps, hasEtcdPeer);
-      const checked = rest && turns.run(accountOf(call), rest);
-      if (checked instanceof Promise) return checked.then(() => backend.kv.txn(request, raw, call, call));
-      return backend.kv.txn(request, raw, call, call);
+      if (rest === undefined) return backend.kv.txn(request, raw, call, call);
+      const checkAndRun = async () => {
+        await turns.run(accountOf(call), rest);
+        const response = call.cancelled ? undefined : await backend.kv.txn(request, raw, call, call);
+        // Otherwise the backend responds by itself.
+        if (response !== undefined) call.respond(response);
+      };
+      return void checkAndRun().catch((error) => call.fail(error));
     }),
     unaryEncoded(kv.Compact, (request, raw, call) => backend.kv.compact(request, raw, call)),
   ];
