@@ -1,5 +1,5 @@
 import { nobody } from '@quorate/auth';
-import { DeleteRangeRequest, PutRequest, RangeRequest, type RequestOp, TxnRequest } from '@quorate/protocol';
+import { Compare, DeleteRangeRequest, PutRequest, RangeRequest, type RequestOp, TxnRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { portableRequest } from './portable-request.ts';
 import { unwrapRequest, wrapRequest } from './request-envelope.ts';
@@ -37,6 +37,15 @@ it.each([
 ])('a txn that %s is enclosed, beside a write that never runs', (_, request, write) => {
   const logged = portableRequest('txn', request, TxnRequest.encode(request));
   expect(hex(TxnRequest.encode(TxnRequest.decode(logged)))).toBe(hex(TxnRequest.encode(txn([nest(request)], [write]))));
+});
+
+it('a nested txn is logged as its own codec encodes it, whatever its lengths', () => {
+  for (const length of [0, 100, 110, 120, 16_360, 16_370, 20_000]) {
+    const inner = { ...txn([put('v'.repeat(length))], [nest(txn([])), range(0)]), compare: [Compare.create({ key })] };
+    const request = txn([range(0), nest(inner), remove], [nest(txn([nest(inner)])), put('w')]);
+    const logged = portableRequest('txn', request, TxnRequest.encode(request));
+    expect(hex(logged)).toBe(hex(TxnRequest.encode(txn([nest(request)], [put('')]))));
+  }
 });
 
 it('an empty range_end is left out', () => {

@@ -1,8 +1,21 @@
-import { DeleteRangeRequest, emptyBytes, type RequestOp, recursionLimit, TxnRequest } from '@quorate/protocol';
+import {
+  DeleteRangeRequest,
+  delimitedSize,
+  emptyBytes,
+  fieldTag,
+  type RequestOp,
+  recursionLimit,
+  TxnRequest,
+  tagOf,
+  wireType,
+  writeVarint,
+} from '@quorate/protocol';
 import type { LoggedRequests, RequestKind } from './request-envelope.ts';
 
 /** Txns in txns that every release can decode. Each level is two messages, and the last one's operations count too. */
 const levelsMax = recursionLimit / 2 - 1;
+
+const nestedTag = tagOf(4, wireType.delimited);
 
 /**
  * Returns the bytes to log for a request, so that every release of etcd gives them the effect that the request has
@@ -19,7 +32,50 @@ export function portableRequest<K extends RequestKind>(
   const txn = request as TxnRequest;
   const isPlain = !txn.success.some(escapesChecks) && !txn.failure.some(escapesChecks);
   const enclosing = isPlain ? undefined : enclose(txn);
-  return enclosing ? TxnRequest.encode(enclosing) : withoutEmptyFields(TxnRequest, txn, raw);
+  if (enclosing) return encodeTxn(enclosing);
+  return withoutEmptyFields(txnCodec, txn, raw);
+}
+
+const txnCodec = { size: TxnRequest.size, encode: encodeTxn };
+const isNested = ({ request }: RequestOp) => request?.case === 'requestTxn';
+
+/** The same bytes as from `TxnRequest.encode`, which measures each operation again for every level above it. */
+function encodeTxn(txn: TxnRequest): Uint8Array {
+  const parts: Uint8Array[] = [];
+  return Buffer.concat(parts, addParts(txn, parts));
+}
+
+/** Returns the bytes that it has added. */
+function addParts(txn: TxnRequest, parts: Uint8Array[]): number {
+  const add = (part: Uint8Array) => {
+    parts.push(part);
+    return part.length;
+  };
+  if (!txn.success.some(isNested) && !txn.failure.some(isNested)) return add(TxnRequest.encode(txn));
+  let bytes = add(TxnRequest.encode(TxnRequest.create({ compare: txn.compare })));
+  for (const branch of ['success', 'failure'] as const) {
+    for (const operation of txn[branch]) {
+      if (operation.request?.case !== 'requestTxn') {
+        bytes += add(TxnRequest.encode(TxnRequest.create({ [branch]: [operation] })));
+        continue;
+      }
+      const at = parts.push(emptyBytes) - 1;
+      const inner = addParts(operation.request.value, parts);
+      const head = nestedHead(fieldTag(TxnRequest, branch), inner);
+      parts[at] = head;
+      bytes += head.length + inner;
+    }
+  }
+  return bytes;
+}
+
+/** What precedes a nested txn of so many bytes: the tag and length of its operation, and then its own. */
+function nestedHead(branchTag: number, txnBytes: number): Uint8Array {
+  const operationBytes = 1 + delimitedSize(txnBytes);
+  const head = new Uint8Array(1 + delimitedSize(operationBytes) - txnBytes);
+  let at = 0;
+  for (const number of [branchTag, operationBytes, nestedTag, txnBytes]) at = writeVarint(head, at, number);
+  return head;
 }
 
 /**
