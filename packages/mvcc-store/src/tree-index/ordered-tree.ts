@@ -6,7 +6,7 @@ import { RecordMemory } from './record-memory.ts';
 /** Entries in a leaf and children in a branch when a tree is built, with room for keys that are added later. */
 const builtShare = 3 / 4;
 /** Building this many leaves takes a few milliseconds. */
-const leavesPerSlice = 100;
+const leavesPerSlice = knob('leavesPerSlice', 100, 1);
 
 /** A leaf is its list of entries. Reaching a separate one would be another miss in the processor's cache. */
 class Leaf extends KeyList {
@@ -244,7 +244,7 @@ export class OrderedTree {
       previous = leaf;
       nodes.push(leaf);
       lowest.push(from === 0 ? 0 : this.#keys.createBound(sorted[from] as number));
-      if (nodes.length % leavesPerSlice === 0) yield;
+      if (nodes.length % leavesPerSlice.max === 0) yield;
     }
     while (nodes.length > 1) {
       const branches: Branch[] = [];

@@ -197,14 +197,12 @@ export const methodCases: { readonly [Service in keyof Services]: Record<keyof S
         });
       },
       'many watched ranges contain the key': async (bench) => {
-        const startRevision = bench.revision + 1;
         const ranges = Array.from({ length: bench.size / 5 }, (_, at) => keysOf('data/0', `data/0/${at}`));
         const watchers = ranges.map((range) => bench.watch(range));
         await bench.untilWatching();
         await bench.measured(async () => {
           await bench.call(kv.Put, oneKey);
           for (const hear of watchers) await hear(1);
-          for (const hear of ranges.map((range) => bench.watch({ ...range, startRevision }))) await hear(1);
         });
       },
       'a user adds to a large lease': after(changeRoles, calling(kv.Put, oneKey, 'app')),
@@ -218,13 +216,16 @@ export const methodCases: { readonly [Service in keyof Services]: Record<keyof S
       'compares and reads': (bench) => bench.measured(() => txnSucceeds(bench, [rangeOf(data)])),
       'compares, writes and reads': (bench) =>
         bench.measured(() => txnSucceeds(bench, [putOf(other), rangeOf(data), rangeOf(byValue)])),
-      'nests an operation for each key': (bench) => {
+      // Without users, whose permissions are checked for all operations in one turn.
+      'nests an operation for each key': async (bench) => {
         const nested = Array.from({ length: bench.size / 50 }, (_, first) => {
           const keys = Array.from({ length: 25 }, (_, at) => latin1(`data/${first * 25 + at}`));
           const puts = keys.map((key) => putOf({ key, value, ignoreLease: true, prevKv: true }));
           return txnOf([...puts, ...keys.map((key) => rangeOf({ key, rangeEnd: key, countOnly: true }))]);
         });
-        return bench.measured(() => bench.call(kv.Txn, { success: nested }));
+        await bench.call(auth.AuthDisable);
+        await bench.measured(() => bench.call(kv.Txn, { success: nested }));
+        await bench.call(auth.AuthEnable);
       },
       'deletes under a watcher': (bench) =>
         bench.measuredUnderWatcher(() => txnSucceeds(bench, [deletionOf({ ...data, prevKv: true })])),
