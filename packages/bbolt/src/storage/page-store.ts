@@ -119,7 +119,7 @@ export class PageStore {
     this.free.addPending(meta.transactionId, freed);
     this.#latest = meta;
     if (meta.rootChecksum !== 0) this.knownChecksums = undefined;
-    for (const { id } of pages) this.knownChecksums?.fill(0, id, id + 1);
+    if (this.knownChecksums) for (const { id } of pages) this.knownChecksums.fill(0, id, id + 1);
     return this.#behindGate(this.commits.enqueue({ pages, meta }));
   }
 

@@ -57,7 +57,7 @@ it('a large transaction leaves little to its commit, and takes no pages for good
   const first = fill();
   using place = vi.spyOn(Page.prototype, 'place');
   await first.commit();
-  expect(place.mock.calls.length).toBeLessThan(database.sizeBytes() / 1024 / 10);
+  expect(place.mock.calls.length).toBeLessThan(20);
   const emptying = database.beginWrite();
   emptying.deleteBucket('b');
   await emptying.commit();

@@ -255,27 +255,24 @@ export class WritableTree extends Tree {
       const parent = this.#path[depth - 1] as Node;
       const index = this.#pathIndexes[depth - 1] as number;
       const parts = this.splitChild(parent, index, this.fillPercent);
-      if (isAppending && node.isLeaf) {
-        this.#encodeChildren(parent, index, index + parts - 1);
-      }
+      for (let full = index; isAppending && full < index + parts - 1; full++) this.#encodeChild(parent, full);
     }
   }
 
-  /** Encodes the leaves from one child up to another, which are full. */
-  #encodeChildren(parent: Node, from: number, to: number): void {
+  /** Encodes a child that is full, unless it is a branch that depends on what the commit does with its children. */
+  #encodeChild(parent: Node, index: number): void {
     this.#thinned = undefined;
-    for (let index = from; index < to; index++) {
-      const leaf = parent.changedChildren[index] as Node;
-      const page = this.context.encode(leaf);
-      parent.changedChildren[index] = page;
-      // The headers of buckets are filled in by the commit.
-      if (leaf.hasBuckets || !this.context.placeAhead(page)) continue;
-      // From here on it is like a page of an earlier commit, so neither `settle` nor the commit visits it.
-      parent.changedChildren[index] = undefined;
-      parent.childIds[index] = page.id;
-      parent.childChecksums[index] = page.checksumForParent();
-      parent.replaceKey(index, leaf.key(0));
-    }
+    const node = parent.changedChildren[index] as Node;
+    if (node.changedChildren.some((child) => child !== undefined) || node.childChecksums.includes(0)) return;
+    const page = this.context.encode(node);
+    if (node.isLeaf) parent.changedChildren[index] = page;
+    // The headers of buckets are filled in by the commit.
+    if (node.hasBuckets || !this.context.placeAhead(page)) return;
+    // From here on it is like a page of an earlier commit, so neither `settle` nor the commit visits it.
+    parent.changedChildren[index] = undefined;
+    parent.childIds[index] = page.id;
+    parent.childChecksums[index] = page.checksumForParent();
+    parent.replaceKey(index, node.key(0));
   }
 
   /** Switches to another tree. There must be no changes. */
