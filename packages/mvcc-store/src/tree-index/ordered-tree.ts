@@ -1,4 +1,4 @@
-import { assert } from '@quorate/ports';
+import { assert, knob } from '@quorate/ports';
 import type { KeyEntries } from './key-entries.ts';
 import { indexNodeKeys, KeyList } from './key-list.ts';
 import { RecordMemory } from './record-memory.ts';
