@@ -5,7 +5,7 @@ import { RecordMemory } from './record-memory.ts';
 
 /** Entries in a leaf and children in a branch when a tree is built, with room for keys that are added later. */
 const builtShare = 3 / 4;
-/** Building this many leaves takes a few milliseconds. */
+/** Building this many leaves, or branches, takes a few milliseconds. */
 const leavesPerSlice = knob('leavesPerSlice', 100, 1);
 
 /** A leaf is its list of entries. Reaching a separate one would be another miss in the processor's cache. */
@@ -256,6 +256,7 @@ export class OrderedTree {
         recount(branch);
         branches.push(branch);
         lowestOfBranches.push(first as number);
+        if (branches.length % leavesPerSlice.max === 0) yield;
       }
       nodes = branches;
       lowest = lowestOfBranches;

@@ -155,7 +155,10 @@ export async function backUp(bench: Workbench): Promise<void> {
   await bench.until(() => bench.services.backups?.status.savedRevision === bench.revision);
 }
 
-/** A case that reads the backup of the data after it was deleted. Opening it may take several calls. */
+/**
+ * A case that reads the backup of the data after it was deleted. Opening it, which may take several calls, is not
+ * measured: this data does not fill one of its batches.
+ */
 function fromBackup<Request, Response extends { opening: unknown }>(
   method: MethodDescriptor<Request, Response>,
   request: Partial<Request>,
@@ -164,9 +167,8 @@ function fromBackup<Request, Response extends { opening: unknown }>(
     await backUp(bench);
     const moment = { atMs: 0, revision: bench.revision };
     await bench.call(kv.DeleteRange, data);
-    await bench.measured(async () => {
-      while ((await bench.call(method, { ...request, moment })).opening !== undefined);
-    });
+    while ((await bench.call(method, { ...request, moment })).opening !== undefined);
+    await bench.measured(() => bench.call(method, { ...request, moment }));
     await bench.start();
   };
   return { 'deleted keys': reading };

@@ -37,7 +37,7 @@ const smallSlices: Readonly<Record<string, number>> = {
   indexSortEntries: 50,
   keptPreviousVersions: 10,
   leaseSliceItems: 20,
-  leavesPerSlice: 1,
+  leavesPerSlice: 4,
   rangeSliceBytes: 8_192,
   rangeSliceKeys: 10,
   scrubbedLeaves: 4,
