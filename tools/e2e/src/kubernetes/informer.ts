@@ -61,7 +61,7 @@ export class Informer {
     }
   }
 
-  /** Resumes after an outage, as client-go does. Returns when the API server lacks the changes after the last version. */
+  /** Resumes after an outage, as client-go does. Returns when the API server asks for a new list. */
   async #watch(): Promise<void> {
     const { signal } = this.#aborted;
     for (; !signal.aborted; await wait(200)) {

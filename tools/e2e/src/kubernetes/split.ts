@@ -68,8 +68,12 @@ async function move(kind: Kind): Promise<void> {
   const member = added.use(await MemberProcess.prepare({ name: kind, ...secured(authority) }));
   const env = {
     PATH: `${inRepository('bin')}:${process.env.PATH}`,
-    ...{ ETCDCTL_CACERT: files.ca, ETCDCTL_CERT: files.cert, ETCDCTL_KEY: files.key },
-    ...{ kind, old: cluster.endpoints.join(), new: member.endpoint },
+    ETCDCTL_CACERT: files.ca,
+    ETCDCTL_CERT: files.cert,
+    ETCDCTL_KEY: files.key,
+    kind,
+    old: cluster.endpoints.join(),
+    new: member.endpoint,
   };
   const run = (commands = '') => promisify(execFile)('bash', ['-euc', commands], { cwd: work, env });
   const identity = () =>

@@ -3,7 +3,7 @@ import { type Bytes, joinBytes, utf8 } from './bytes.ts';
 
 export { visibleText } from '@quorate/ports/internal';
 
-/** A key as the page shows it, and as it can be typed. A space at either end, which nobody would see, becomes `\x20`. */
+/** A key as the page shows it, and as it can be typed. A space at either end becomes `\x20`. */
 export function keyText(key: Uint8Array): string {
   const text = escapedText(key);
   const start = text.length - text.trimStart().length;
