@@ -121,7 +121,8 @@ class Boot {
     replace: async (found) => (await this.#others()).replace(found),
     'set-aside': async (found, reason) => {
       const newId = (this.#successor ?? this.#rejoin?.identity)?.memberId;
-      assert(!!newId && newId !== this.#files?.log.memberId, 'one log per id: a log is given up only with its id');
+      const oldId = this.#files?.log.memberId ?? this.#directory.recovery.replacing?.id;
+      assert(!!newId && newId !== oldId, 'one log per id: a log is given up only with its id');
       await this.close();
       const paths = await setAside(this.#options.disk, this.#directory.layout);
       if (this.#successor) this.#joiner.logger.warn('set the files of the replaced member aside', { paths });

@@ -47,14 +47,15 @@ it('a new log is never created over files, and under --auto-replace only with an
 });
 
 it('a member gives up its id and its files only with the flag, a quorum of the others and its disk', () => {
-  // Files are set aside only for a successor, and only `ask` and `find-successor` can report one.
-  expectOnlyIf(['replace', 'ask'], (found) => found.replace === 'on' && (!hasLog(found) || found.log === 'outdated'));
-  expectOnlyIf(
-    ['find-successor'],
-    // Such a log holds nothing.
-    ({ past }) => past === 'founded',
-    ({ past, replace }) => past === 'removed' && replace === 'on',
-  );
+  const isLost = (found: Findings) => found.replace === 'on' && (!hasLog(found) || found.log === 'outdated');
+  // A founder's log holds nothing.
+  const isSpent = ({ past, replace }: Findings) => past === 'founded' || (past === 'removed' && replace === 'on');
+  // Only these two actions can lead to the report of a successor.
+  const neverAsks = (found: Findings) =>
+    !['ask', 'find-successor'].includes(decide({ ...found, peers: 'unasked' }).action);
+  expectOnlyIf(['replace', 'ask'], isLost);
+  expectOnlyIf(['find-successor'], isSpent);
+  expectOnlyIf(['set-aside'], isLost, isSpent, neverAsks);
   expectOnlyIf(['replace'], ({ replace }) => replace === 'on');
   expectOnlyIf(['replace'], ({ mount }) => mount === 'present');
   expectOnlyIf(

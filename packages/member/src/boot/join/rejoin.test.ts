@@ -1,11 +1,12 @@
 import { silentLogger } from '@quorate/ports';
 import { SeededRandom } from '@quorate/simulated-ports';
 import { type ClusterMember, clusterMember, encodeMember } from '@quorate/snapshot';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { successorOf } from '../../state/cluster/successor.ts';
 import { TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
 import { bootMember } from '../boot-member.ts';
 import type { JoinPeers, MemberBootstrap, Mounts } from './joiner.ts';
+import { Rejoin } from './rejoin.ts';
 
 const segment = '/log/wal/0000000000000000-0000000000000000.wal';
 const member = (id: bigint) => clusterMember({ id, name: `m${id}`, peerUrls: [`m${id}`], clientUrls: ['client'] });
@@ -237,4 +238,14 @@ it('a founder that has missed its successor becomes that at its next start', asy
   const silent = { autoReplace: false, peers: { ...peers, view: () => Promise.reject(new Error('late')) } };
   expect([await start(silent), await start(silent)]).toEqual(['3', '3']);
   expect(await start({ autoReplace: false })).toBe(`${successorOf(member(3n)).id}`);
+});
+
+it('a log that cannot be opened is not set aside for a new one with the same id', async () => {
+  const { disk, cluster, start, damage } = machine();
+  damage();
+  using _ = vi
+    .spyOn(Rejoin.prototype, 'identity', 'get')
+    .mockReturnValue({ ...cluster, state: 'existing', memberId: 3n });
+  expect(await start()).toContain('a log is given up only with its id');
+  expect(disk.paths()).toContain(segment);
 });
