@@ -6,6 +6,7 @@ import { createLog, type MemberDirectory, type MemberFiles, openLog } from './bo
 import type { BootOptions } from './boot-options.ts';
 import type { DataLayout } from './data-layout.ts';
 import { requireLogOfRestore } from './matching-files.ts';
+import { keepIfDisputed } from './repair/set-database-aside.ts';
 
 /** Opens the log of a member that has run before, or creates one, and completes what a crash has interrupted. */
 export async function openFiles(options: BootOptions, directory: MemberDirectory, isRestart: boolean) {
@@ -72,6 +73,7 @@ async function placeReceivedDatabase({ disk, logger }: BootOptions, { layout, lo
   if (received) {
     mark('a start completes the installation of a snapshot');
     if (await disk.kind(layout.fetchedPath)) await disk.remove(layout.fetchedPath);
+    await keepIfDisputed({ disk, logger }, layout, recovery);
     await recovery.noteCopy();
     await disk.rename(received, layout.databasePath);
     await disk.syncDirectory(layout.snapDirectory);

@@ -93,6 +93,7 @@ export class DiskCheck {
     if (!recent || kind === 'read' || kind === 'open' || kind === 'lock') return;
     this.#hasChanged = true;
     if (kind === 'remove') this.#checkRemoval(machine, path);
+    if (kind === 'rename') this.#checkOverwrite(machine, path);
     // A crash finds the most unsynced data before a sync, and the result of a sync before the next operation.
     const operation = `${Math.min(recent.steps++, stepsMax)}, ${kind === 'sync'}, ${path.includes('wal')}`;
     const isTorn = recent.tornStepsLeft-- > 0 && kind === 'sync';
@@ -127,6 +128,16 @@ export class DiskCheck {
     if (!path.includes('/db.damaged') || life?.endpoint) return;
     if (!Buffer.from(contentsOf(disk, '/data/member/recovery')).includes('"copy"')) return;
     this.#cluster.violations.add('disputed data is kept', `${name} deletes ${path}`);
+  }
+
+  /** A leader's snapshot is about to become the database. A repair names its file after a far higher index. */
+  #checkOverwrite({ name, disk }: SimulatedMember, path: string): void {
+    if (!/\/0000[\da-f]+\.snap\.db$/.test(path)) return;
+    const paths = disk.paths();
+    if (!paths.includes('/data/member/snap/db') || paths.some((each) => each.includes('/member/snap/db.damaged')))
+      return;
+    if (!Buffer.from(contentsOf(disk, '/data/member/recovery')).includes('"disputed"')) return;
+    this.#cluster.violations.add('disputed data is kept', `${name} overwrites its database with ${path}`);
   }
 
   #isDrawn(situation: string, odds: number): boolean {

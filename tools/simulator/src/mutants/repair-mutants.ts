@@ -216,6 +216,22 @@ export const repairMutants: readonly Mutant[] = [
     scenario: { kinds, settings, promises: ['disputed data is kept'] },
   },
   {
+    name: 'snapshot-overwrites-disputed',
+    bug: "a leader's snapshot destroys a disputed database, which is the last with the right keys",
+    known: 'our own review',
+    edits: [
+      {
+        file: 'packages/member/src/boot/repair/set-database-aside.ts',
+        find: 'if (!disputed) return;',
+        replace: 'if (layout) return;',
+      },
+    ],
+    scenario: recoveryDrill('copy of a wrong member', ['disputed data is kept'], {
+      snapshotEntries: 5,
+      catchUpEntries: 2,
+    }),
+  },
+  {
     name: 'etcd-member-goes-unnoticed',
     bug: 'beside etcd, a txn may delete from a key on and put a key there, which etcd loses in a compaction',
     known: 'etcd #22376',

@@ -7,6 +7,7 @@ import type { MemberFiles } from '../boot-log.ts';
 import type { BootOptions } from '../boot-options.ts';
 import { readUsable, removeSetAside } from './fetch-database.ts';
 import { fetchedMembership } from './fetched-members.ts';
+import { setDatabaseAside } from './set-database-aside.ts';
 
 /**
  * Puts the fetched database in the place of the member's own. Resolves with false, and removes it, if it is of no use.
@@ -45,14 +46,11 @@ export async function installDatabase(files: BootOptions & MemberFiles, isContin
   // etcd finds the beginning of a purged log only through a `.snap` file.
   const isRecorded = loggedTerm === term && (snapshot.index === 0 || names.some((name) => name.endsWith('.snap')));
   if (!isRecorded) await recordAsSnapshot(files, fetched);
-  let aside = 'db.damaged';
-  for (let number = 2; names.includes(aside); number++) aside = `db.damaged-${number}`;
-  if (names.includes('db')) await disk.rename(databasePath, `${snapDirectory}/${aside}`);
-  await disk.syncDirectory(snapDirectory);
+  const file = await setDatabaseAside(disk, layout);
   await recovery.forgetDamage();
   await disk.rename(layout.fetchedPath, databasePath);
   await disk.syncDirectory(snapDirectory);
-  const advice = adviceOf({ key: 'database-repaired/check', file: `${snapDirectory}/${aside}` });
+  const advice = adviceOf({ key: 'database-repaired/check', file });
   logger.warn('replaced the damaged database with that of another member', { index, 'what-to-do': advice });
   return true;
 }

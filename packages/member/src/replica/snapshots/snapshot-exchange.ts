@@ -13,6 +13,7 @@ import { decodeMembershipStore } from '@quorate/snapshot/internal';
 import type { Wal } from '@quorate/wal';
 import type { DataLayout } from '../../boot/data-layout.ts';
 import type { RecoveryState } from '../../boot/recovery-state.ts';
+import { keepIfDisputed } from '../../boot/repair/set-database-aside.ts';
 import { addPublished } from '../../state/apply/published-attributes.ts';
 import { correctMembers, isJoint, storedMembers } from '../../state/cluster/correct-members.ts';
 import { loggedMembers } from '../../state/cluster/logged-members.ts';
@@ -28,7 +29,7 @@ export interface SnapshotExchangeOptions
   extends Pick<MemberOptions, 'clock' | 'disk' | 'measures' | 'logger' | 'failpoints'> {
   readonly layout: DataLayout;
   readonly wal: Wal;
-  readonly recovery: Pick<RecoveryState, 'noteCopy'>;
+  readonly recovery: Pick<RecoveryState, 'noteCopy' | 'notes'>;
   readonly state: MemberState;
   readonly transport: PeerTransport;
   readonly lagging: LaggingMembers;
@@ -191,6 +192,7 @@ export class SnapshotExchange {
     mark('a received snapshot is installed');
     const checked = this.#taken.get(index);
     const putInPlace = async () => {
+      await keepIfDisputed(this.#options, layout, recovery);
       await recovery.noteCopy(checked?.from, checked?.keys.revision);
       await disk.rename(received, layout.databasePath);
       await disk.syncDirectory(layout.snapDirectory);

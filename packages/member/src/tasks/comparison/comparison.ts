@@ -59,6 +59,8 @@ export interface Question {
   readonly own: Promise<{ readonly hash: number; readonly hashRevision: number }>;
   /** Rejects if that member's hash cannot be compared with this one's. */
   readonly ask: (peer: ClusterMember) => Promise<Omit<Opinion, 'memberId'>>;
+  /** Whether a member's response says nothing, given those of the others so far. */
+  readonly isVoid?: (memberId: bigint) => boolean;
 }
 
 interface AllKeysOptions {
@@ -199,7 +201,10 @@ export class Comparison {
     return { own, ask: (peer) => (options.needsOnlyMajority ? askIfAwake(peer) : ask(peer)) };
   }
 
-  /** Reads the keys of members that run etcd instead of asking them. With the same keys, they get this one's hash. */
+  /**
+   * Reads the keys of members that run etcd instead of asking them. With the same keys, they borrow this one's hash.
+   * That is void if another member has those keys too, but another hash: etcd would side with whichever of them asks.
+   */
   #sparingEtcd({ own, ask }: Question, revision: number, options: AllKeysOptions): Question & { cancel?(): void } {
     const { clock, etcd: peers } = this.#options;
     const { timeoutMs = hashMsMin, hashesEtcd } = options;
@@ -211,25 +216,31 @@ export class Comparison {
         const lags = retries > 0 && error.message.includes('future revision');
         return lags ? pause(clock, retryMs).then(() => digestOf(peer, retries - 1)) : Promise.reject(error);
       });
+    const borrowerIds = new Set<bigint>();
+    let differsInHistory = false;
     return {
       own,
       cancel: () => keys.cancel(),
+      isVoid: (memberId) => differsInHistory && borrowerIds.has(memberId),
       async ask(peer) {
         if (await keys.runsEtcd(peer)) {
           const digest = await digestOf(peer, options.needsOnlyMajority ? retriesMax : 0).catch(({ message }) =>
             Promise.reject(new Error(`it runs etcd, and its keys cannot be read at its client port: ${message}`)),
           );
+          if (digest === undefined) borrowerIds.add(peer.id);
           return { hash: digest ?? (await own).hash };
         }
         const response = await ask(peer);
         if (response.hash === (await own).hash || !(await keys.hasFoundEtcd())) return response;
         // Only the same kind of number can show that it forms a majority with etcd.
-        return { ...response, hash: (await digestOf(peer, 0).catch(() => undefined)) ?? response.hash };
+        const digest = await digestOf(peer, 0).catch(() => response.hash);
+        differsInHistory ||= digest === undefined;
+        return { ...response, hash: digest ?? response.hash };
       },
     };
   }
 
-  async #gather({ own, ask }: Question, needsOnlyMajority = false): Promise<Compared> {
+  async #gather({ own, ask, isVoid }: Question, needsOnlyMajority = false): Promise<Compared> {
     const { id: memberId, state, agreement } = this.#member;
     const { backend } = state.store;
     const { provenance } = agreement;
@@ -239,7 +250,10 @@ export class Comparison {
     const voterIds = state.membership.voters().map(({ id }) => id);
     const responses: Opinion[] = [];
     const errors: string[] = [];
-    const opinionsSoFar = async () => [{ ...provenance, memberId, hash: (await own).hash }, ...responses];
+    const opinionsSoFar = async () => [
+      { ...provenance, memberId, hash: (await own).hash },
+      ...responses.filter((response) => !isVoid?.(response.memberId)),
+    ];
     const enough = Promise.withResolvers<void>();
     const asking = members.map(async (peer) => {
       if (peer.id !== memberId) {
@@ -257,6 +271,8 @@ export class Comparison {
     const opinions = (await opinionsSoFar()).sort((a, b) => rank(a) - rank(b));
     if (backend !== state.backend || state.isReplacing)
       throw new Error('the database was replaced during the comparison');
+    for (const { id } of members)
+      if (isVoid?.(id)) errors.push(`${hexId(id)}: it runs etcd, and the others differ only in earlier versions`);
     const differingIds = opinions.filter((opinion) => opinion.hash !== hash).map((opinion) => opinion.memberId);
     const isUnanimous = opinions.length === members.length && differingIds.length === 0;
     return { ...judge(opinions, voterIds), revision, opinions, differingIds, isUnanimous, errors };

@@ -1,8 +1,20 @@
 import { silentLogger } from '@quorate/ports';
-import { AlarmType, CompactionRequest, mainOf, revisionKey } from '@quorate/protocol';
+import {
+  AlarmType,
+  CompactionRequest,
+  KeyValue,
+  mainOf,
+  type RangeRequest,
+  RangeResponse,
+  revisionKey,
+} from '@quorate/protocol';
+import { readFile } from '@quorate/snapshot/internal';
 import { expect, it, vi } from 'vitest';
+import { SnapshotExchange } from '../../replica/snapshots/snapshot-exchange.ts';
+import { checkDatabase } from '../../state/member-state.ts';
 import { damageColdValue, RepairingCluster } from '../../testdata/repairing-cluster.ts';
 import { memberOf, type TestMember } from '../../testdata/test-cluster.ts';
+import { Comparison } from './comparison.ts';
 import { CorruptionChecks } from './corruption-checks.ts';
 
 type Three = [TestMember, TestMember, TestMember];
@@ -273,4 +285,83 @@ it('a start has the databases read if a running member gives no sum', async () =
   await late.start();
   await cluster.finish(compare(cluster, late).compareWithPeers());
   expect(hashKv).toHaveBeenCalledOnce();
+});
+
+const keptOf = ({ disk }: TestMember) => disk.paths().filter((path) => path.includes('db.damaged'));
+
+async function fallBehind(cluster: RepairingCluster, late: TestMember): Promise<void> {
+  await late.stop();
+  await cluster.clock.advance(3000);
+  for (let at = 0; at < 20; at++) await cluster.leader.put('filler', 'value');
+  await cluster.clock.advance(1000);
+}
+
+it.each(['runs', 'crashes'])('a snapshot does not destroy the last right database, whose member %s', async (how) => {
+  const cluster = await started({ snapshotEntries: 5, catchUpEntries: 2 });
+  const [odd, copy, right] = [cluster.leader, ...cluster.followers] as Three;
+  await odd.put('k', 'the right value');
+  await cluster.clock.advance(500);
+  changeRecord(odd);
+  await fallBehind(cluster, copy);
+  await copy.start();
+  await cluster.clock.advance(3000);
+  expect(keptOf(copy)).toEqual([]);
+  const checks = compare(cluster, right);
+  await cluster.clock.advance(6000);
+  checks.stop();
+  expect(right.member.databaseNotes.notes.disputed).toBeDefined();
+  await fallBehind(cluster, right);
+  using install = vi.spyOn(SnapshotExchange.prototype, 'install');
+  if (how === 'crashes') install.mockImplementationOnce(() => new Promise(() => {}));
+  await right.start();
+  await cluster.clock.advance(3000);
+  expect(install).toHaveBeenCalledOnce();
+  if (how === 'crashes') {
+    right.crash();
+    await right.start();
+  }
+  // The dispute is still noted, but one more snapshot keeps no second file.
+  await fallBehind(cluster, right);
+  await right.start();
+  await cluster.clock.advance(3000);
+  expect(install).toHaveBeenCalledTimes(2);
+  expect(right.peek('k')).toBe('the right valud');
+  expect(keptOf(right)).toEqual(['/data/member/snap/db.damaged']);
+  const kept = await cluster.finish(readFile(right.disk, '/data/member/snap/db.damaged'));
+  expect(Buffer.from(kept).includes('the right value')).toBe(true);
+  await cluster.finish(checkDatabase(right.disk, '/data/member/snap/db.damaged'));
+});
+
+it.each([
+  ['an earlier version', 7, false],
+  ['a current key', 8, true],
+])('beside etcd, two members that differ in %s come to the same verdict', async (_, revision, isDecided) => {
+  const cluster = await started();
+  const [odd, right, etcd] = cluster.members as Three;
+  for (const value of ['earlier', 'current']) await cluster.leader.put('k', value);
+  await cluster.clock.advance(500);
+  changeRecord(odd, revision);
+  await odd.stop();
+  await odd.start();
+  const at = ([url]: readonly string[]) =>
+    (cluster.members.find(({ id }) => memberOf(id).peerUrls[0] === url) as TestMember).member;
+  const options = {
+    clock: cluster.clock,
+    logger: silentLogger,
+    hashOf: (urls: readonly string[], asked: number) => at(urls).hashForPeer(asked),
+    etcd: {
+      runsEtcd: async (urls: readonly string[]) => at(urls).id === etcd.id,
+      openKeys: async (urls: readonly string[]) => ({
+        async read(request: RangeRequest) {
+          const { kvs, more } = await at(urls).state.store.rangeSliced(request);
+          return RangeResponse.create({ kvs: kvs.map((kv) => KeyValue.decode(kv)), more });
+        },
+        close() {},
+      }),
+    },
+  };
+  for (const { member } of [right, odd]) {
+    const { suspectIds } = await cluster.finish(new Comparison(member, options).ofAllKeys({}));
+    expect(suspectIds).toEqual([isDecided ? odd.id : 0n]);
+  }
 });
