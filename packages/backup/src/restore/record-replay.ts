@@ -3,6 +3,7 @@ import { keyOf } from '@quorate/mvcc-store/internal';
 import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol';
 import { BackupError } from '../backup-error.ts';
 import type { RecordBatch } from './base-records.ts';
+import type { BatchedWrites } from './batched-writes.ts';
 import { LatestRecords, type RecordId } from './latest-records.ts';
 
 /**
@@ -31,10 +32,11 @@ export class RecordReplay {
   }
 
   /** Visits the next records of the base backup, and drops those after its revision. */
-  visitBase(keys: WriteBucket, { records }: RecordBatch): void {
+  *visitBase(writes: BatchedWrites, { records }: RecordBatch): Generator<void> {
     for (const [record, key] of records) {
-      if (mainOf(record) > this.#last.main) keys.delete(record);
-      else this.#supersede(keys, record, key);
+      if (mainOf(record) > this.#last.main) writes.keys.delete(record);
+      else this.#supersede(writes.keys, record, key);
+      yield;
     }
   }
 

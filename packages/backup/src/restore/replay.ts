@@ -52,26 +52,24 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   const compactRevision = Math.max(baseCompaction, options.compactRevision);
   const records = new RecordReplay(copy.revision, compactRevision);
   for await (const batch of baseRecords(database)) {
-    await writes.write(batch.bytes, (transaction) =>
-      records.visitBase(transaction.createBucketIfMissing('key'), batch),
-    );
+    await writes.run(batch.bytes, records.visitBase(writes, batch));
     onProgress(0, records.latest.byteLength);
   }
 
-  const state = new StateReplay(copy.position, last);
+  const state = new StateReplay(writes, copy.position, last);
   const format1 = isFormat1(found.catalog.history) ? new Format1StateReplay() : undefined;
   let isOver = false;
-  const applyBlock = (transaction: WriteTransaction, block: Uint8Array): void => {
-    const keys = transaction.createBucketIfMissing('key');
+  function* applyBlock(block: Uint8Array): Generator<void> {
     for (const entry of readEntries(block)) {
       if (entry.kind === entryKind.record) {
-        if (mainOf(entry.key) <= last.revision) records.add(keys, entry.key, entry.value);
+        if (mainOf(entry.key) <= last.revision) records.add(writes.keys, entry.key, entry.value);
         else isOver ||= records.revision === last.revision;
-      } else if (format1 === undefined) state.apply(transaction, entry);
-      else if (!isOver && entry.kind === entryKind.end) format1.complete(transaction);
-      else if (!isOver) format1.apply(transaction, entry);
+      } else if (format1 === undefined) yield* state.apply(entry);
+      else if (!isOver && entry.kind === entryKind.end) format1.complete(writes.transaction);
+      else if (!isOver) format1.apply(writes.transaction, entry);
+      yield;
     }
-  };
+  }
   /** The last gaps that begin before the first position and before the last one. */
   let [firstGap, lastGap]: (StateGap | undefined)[] = [];
   let [doneBytes, reached] = [0, copy.position];
@@ -82,8 +80,8 @@ export async function replay(database: Database, options: ReplayOptions): Promis
       throw new DamagedObjectError(previous.name, 'is of another cluster than the segment after it');
     }
     previous = { name: segment.name, summary };
-    for await (const block of blocks) await writes.write(block.length, (transaction) => applyBlock(transaction, block));
-    await writes.write(0, (transaction) => state.endSegment(transaction, segment.end));
+    for await (const block of blocks) await writes.run(block.length, applyBlock(block));
+    await writes.run(0, state.endSegment(segment.end));
     const gaps = summary?.gaps.filter(({ start, end }) => isBefore(reached, end) && isBefore(start, last)) ?? [];
     for (const each of gaps) {
       // One that is not closed goes on in the next.
@@ -100,13 +98,13 @@ export async function replay(database: Database, options: ReplayOptions): Promis
 
   const isPolled = changes.some(({ kind }) => kind === 'polled');
   const isInGap = lastGap !== undefined && isWithin(last, lastGap);
+  if (format1 === undefined && (isInGap || isPolled)) await writes.run(0, addMissingLeases(writes, records, state));
   await writes.write(0, (transaction) => {
-    if (format1 === undefined && (isInGap || isPolled)) addMissingLeases(transaction, records, state);
     if (compactRevision > 0) markCompacted(transaction, compactRevision);
     // etcd 3.5 compacts the newest record too if it is a deletion, and a raised revision is counted from that record.
-    const cursor = transaction.createBucketIfMissing('key').cursor();
+    const cursor = writes.keys.cursor();
     if (last.revision > 1 && !(cursor.last() && mainOf(cursor.key) === last.revision)) {
-      transaction.createBucketIfMissing('key').put(revisionKey(last.revision, 0), new Uint8Array(0));
+      writes.keys.put(revisionKey(last.revision, 0), new Uint8Array(0));
     }
   });
   await writes.flush();
@@ -140,15 +138,16 @@ function isWithin(position: Position, { end, isClosed }: StateGap): boolean {
 }
 
 /** A key whose lease does not exist would never expire. */
-function addMissingLeases(transaction: WriteTransaction, { latest }: RecordReplay, { laterLeases }: StateReplay): void {
-  const [keys, leases] = [transaction.createBucketIfMissing('key'), transaction.createBucketIfMissing('lease')];
+function* addMissingLeases(writes: BatchedWrites, { latest }: RecordReplay, state: StateReplay): Generator<void> {
   for (const { main, sub } of latest) {
-    const { lease: id } = KeyValue.decode(keys.get(revisionKey(main, sub)) ?? new Uint8Array(0));
+    yield;
+    const leases = writes.transaction.createBucketIfMissing('lease');
+    const { lease: id } = KeyValue.decode(writes.keys.get(revisionKey(main, sub)) ?? new Uint8Array(0));
     if (id === 0n) continue;
     const key = Buffer.alloc(8);
     key.writeBigInt64BE(id);
     if (leases.get(key) !== undefined) continue;
-    const later = laterLeases.get(keyText(key));
+    const later = state.laterLeases.get(keyText(key));
     leases.put(key, later ?? LeaseRecord.encode(LeaseRecord.create({ id, ttl: unseenLeaseSeconds })));
   }
 }

@@ -1,14 +1,15 @@
-import type { WriteTransaction } from '@quorate/bbolt';
 import { keyBytes, keyText } from '@quorate/mvcc-store/internal';
 import { isBefore, laterOf, type Position } from '../catalog/position.ts';
 import { type BackupEntry, entryKind, readNumber } from '../object/entry.ts';
+import type { BatchedWrites } from './batched-writes.ts';
 
-/** Applies the changes of users, roles, leases and alarms between two positions. */
+/** Applies the changes of users, roles, leases and alarms between two positions, as steps of `writes`. */
 export class StateReplay {
   /** The positions at the last revision at which something really changed, in order. */
   readonly changedAt: Position[] = [];
   /** Leases that are stored after the last position, by their keys in Latin-1. */
   readonly laterLeases: Map<string, Uint8Array> = new Map();
+  readonly #writes: BatchedWrites;
   readonly #last: Position;
   /** Everything up to this position has been applied. */
   #reached: Position;
@@ -17,13 +18,14 @@ export class StateReplay {
   /** While all keys of a bucket are listed, those that have not come yet. */
   #unlisted = new Set<string>();
 
-  constructor(base: Position, last: Position) {
+  constructor(writes: BatchedWrites, base: Position, last: Position) {
+    this.#writes = writes;
     this.#reached = base;
     this.#last = last;
   }
 
-  apply(transaction: WriteTransaction, { kind, key, value }: BackupEntry): void {
-    if (kind === entryKind.position || kind === entryKind.bucket) this.#removeUnlisted(transaction);
+  *apply({ kind, key, value }: BackupEntry): Generator<void> {
+    if (kind === entryKind.position || kind === entryKind.bucket) yield* this.#removeUnlisted();
     if (kind === entryKind.position) this.#position = { revision: readNumber(key, 0), step: readNumber(key, 8) };
     if (kind === entryKind.bucket) this.#bucket = keyText(key);
     if (!isBefore(this.#reached, this.#position) || kind === entryKind.position) return;
@@ -31,8 +33,8 @@ export class StateReplay {
       if (kind === entryKind.put && this.#bucket === 'lease') this.laterLeases.set(keyText(key), new Uint8Array(value));
       return;
     }
-    const bucket = transaction.createBucketIfMissing(this.#bucket);
-    if (kind === entryKind.bucket && value[0] === 1) bucket.forEach((each) => void this.#unlisted.add(keyText(each)));
+    const bucket = this.#writes.transaction.createBucketIfMissing(this.#bucket);
+    if (kind === entryKind.bucket && value[0] === 1) yield* this.#collectUnlisted();
     if (kind === entryKind.delete && bucket.delete(key)) this.#noteChange();
     if (kind !== entryKind.put) return;
     this.#unlisted.delete(keyText(key));
@@ -43,14 +45,24 @@ export class StateReplay {
   }
 
   /** All entries of a segment have come. */
-  endSegment(transaction: WriteTransaction, end: Position): void {
-    this.#removeUnlisted(transaction);
+  *endSegment(end: Position): Generator<void> {
+    yield* this.#removeUnlisted();
     this.#reached = laterOf(this.#reached, end);
   }
 
-  #removeUnlisted(transaction: WriteTransaction): void {
+  /** A cursor does not outlive its transaction, so each step seeks again. */
+  *#collectUnlisted(): Generator<void> {
+    for (let from = ''; ; yield) {
+      const cursor = this.#writes.transaction.bucket(this.#bucket)?.cursor();
+      if (!cursor?.seek(keyBytes(from))) return;
+      this.#unlisted.add(keyText(cursor.key));
+      from = `${keyText(cursor.key)}\0`;
+    }
+  }
+
+  *#removeUnlisted(): Generator<void> {
     if (this.#unlisted.size === 0) return;
-    for (const key of this.#unlisted) transaction.bucket(this.#bucket)?.delete(keyBytes(key));
+    for (const key of this.#unlisted) yield void this.#writes.transaction.bucket(this.#bucket)?.delete(keyBytes(key));
     this.#unlisted = new Set();
     this.#noteChange();
   }

@@ -3,6 +3,7 @@ import { Database } from '@quorate/bbolt';
 import type { Store } from '@quorate/mvcc-store';
 import { keyText } from '@quorate/mvcc-store/internal';
 import { type Logger, pause } from '@quorate/ports';
+import type { Slices } from '@quorate/sharing';
 import { verifyOneBranch } from '../ancestry/other-branches.ts';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
@@ -15,7 +16,7 @@ import { EntryBlocks, entryKind, readEntries } from '../object/entry.ts';
 import type { PastMomentsOptions } from '../restore/past-moments.ts';
 import { restorePoint } from '../restore/restore-backup.ts';
 import type { BackupSource } from '../source/backup-source.ts';
-import { addWholeState } from '../source/state-journal.ts';
+import { addWholeState, sliceEntries } from '../source/state-journal.ts';
 import { compareRecords } from './compare-records.ts';
 
 /** How long the backups may lag behind this member, or the member behind the backups, in milliseconds. */
@@ -103,13 +104,14 @@ export async function restoreAndCompare(
   }
 }
 
-async function presentState({ source }: BackupVerifierOptions) {
+async function presentState({ source, store }: BackupVerifierOptions) {
   const view = await source?.openWithState?.();
   if (view === undefined) return undefined;
   try {
     const entries = new EntryBlocks();
     await view.addState(entries, true);
-    return { position: { revision: view.revision, step: view.step ?? 0 }, hashes: hashesOf(entries) };
+    const hashes = await store.sharing.turns.pace().run(hashesOf(entries));
+    return { position: { revision: view.revision, step: view.step ?? 0 }, hashes };
   } finally {
     view.close();
   }
@@ -149,22 +151,24 @@ async function untilApplied({ clock, store }: BackupVerifierOptions, revision: n
 async function compareState(database: Database, wanted: ReadonlyMap<string, string>, { store }: BackupVerifierOptions) {
   using transaction = database.beginRead();
   const entries = new EntryBlocks();
-  await store.sharing.turns.pace().run(addWholeState(entries, transaction));
-  for (const [bucket, hash] of hashesOf(entries)) {
+  const pace = store.sharing.turns.pace();
+  await pace.run(addWholeState(entries, transaction));
+  for (const [bucket, hash] of await pace.run(hashesOf(entries))) {
     if (wanted.get(bucket) === hash) continue;
     throw new BackupError('different', `the backup has other ${bucketTitles[bucket]} than the cluster`);
   }
 }
 
 /** The hash of each bucket of a whole state. */
-function hashesOf(entries: EntryBlocks): ReadonlyMap<string, string> {
+function* hashesOf(entries: EntryBlocks): Slices<ReadonlyMap<string, string>> {
   const hashes = new Map<string, ReturnType<typeof createHash>>();
-  let hash = createHash('sha256');
+  let [hash, count] = [createHash('sha256'), 0];
   for (const block of entries.finish()) {
     for (const { kind, key, value } of readEntries(block)) {
       if (kind === entryKind.bucket) hash = createHash('sha256');
       if (kind === entryKind.bucket) hashes.set(keyText(key), hash);
       else hash.update(`${key.length} ${value.length} `).update(key).update(value);
+      if (++count % sliceEntries === 0) yield;
     }
   }
   return new Map([...hashes].map(([bucket, each]) => [bucket, each.digest('hex')]));

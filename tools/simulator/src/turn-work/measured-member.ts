@@ -72,6 +72,7 @@ export class MeasuredMember {
   readonly meter: TurnMeter = new TurnMeter();
   readonly disk: SimulatedDisk = new SimulatedDisk({ clock: this.meter });
   readonly #target = new FolderTarget(new SimulatedDisk(), '/backups');
+  #starts = 0;
   #running: RunningMember | undefined;
   #services: Services | undefined;
   readonly #life: Life = {
@@ -102,7 +103,8 @@ export class MeasuredMember {
   async start(more: Partial<MemberSettings> = {}): Promise<void> {
     await this.stop();
     const { meter: clock, disk } = this;
-    const random = new SeededRandom(1);
+    // With the same numbers, a backup writer would take its predecessor for a clone.
+    const random = new SeededRandom(++this.#starts);
     const auth = {
       tokens: { simpleTtlMs: 300_000 },
       passwords: simulatedPasswords(() => clock, random),

@@ -38,6 +38,15 @@ export const loadingCases: Cases = {
   },
 };
 
+const backup = { to: '/backups', keyFile: '', keepMs: 86_400_000, verifyEveryMs: 5_000 };
+
+/** Whether the backups of the current revision have been verified. */
+function isVerified({ services, revision }: Workbench): boolean {
+  const { problem, verifiedRevision } = services.backups?.verification ?? {};
+  if (problem !== undefined) throw new Error(problem);
+  return verifiedRevision === revision;
+}
+
 /** What to run for each background task. The compiler keeps this complete. */
 export const taskCases: Readonly<Record<TaskName, Cases>> = {
   version: always,
@@ -60,11 +69,19 @@ export const taskCases: Readonly<Record<TaskName, Cases>> = {
     },
     'a base backup and its verification': after(
       overwrite,
-      running(
-        { backup: { to: '/backups', keyFile: '', keepMs: 86_400_000, copyEveryMs: 1_000, verifyEveryMs: 1_000 } },
-        forMs(4_000),
-      ),
+      running({ backup: { ...backup, copyEveryMs: 1_000 } }, (bench) => () => isVerified(bench)),
     ),
+    'a verification of segments': async (bench) => {
+      await bench.start({ backup });
+      await bench.until(() => isVerified(bench));
+      await overwrite(bench);
+      await bench.measured(async () => {
+        // The restore then removes the earlier versions, which are scattered over the file.
+        await bench.call(services['etcdserverpb.KV'].Compact, { revision: bench.revision });
+        await bench.until(() => isVerified(bench));
+      });
+      await bench.start();
+    },
   },
   autoCompactor: {
     'all history': async (bench) => {

@@ -66,7 +66,7 @@ it('every row of the method table has cases, or a reason to have none', () => {
 
 describe.each([
   ['fast', false, /^\/(etcdserverpb|grpc|v3lockpb)|^loading/],
-  ['slow', true, /Txn: compares, writes|DeleteRange: under a watcher/],
+  ['slow', true, /Txn: compares, writes|DeleteRange: under a watcher|verification/],
 ])('the largest turn does not grow with the data, on a %s disk', (_, isSlow, usualCases) => {
   const benches = sizes.map((size) => new Workbench(size));
 
