@@ -92,8 +92,8 @@ export async function continues(own: Member, end: SegmentEnd): Promise<boolean> 
   if ((await relationTo(own, end)) !== 'own') return false;
   const { stamp, milestones } = end.summary ?? {};
   if (stamp && own.source.hasApplied?.(stamp)) return true;
-  const { isAlike, isAnyoneSilent } = await compareMilestones(own, milestones);
-  return isAlike ?? !isAnyoneSilent;
+  const { agree, isPending } = await compareMilestones(own, milestones);
+  return agree ?? !isPending;
 }
 
 export async function relationTo(own: Member, end: SegmentEnd): Promise<Relation> {
@@ -109,18 +109,14 @@ export function knownMilestones({ source, memory }: Member): Milestones {
 }
 
 /**
- * Whether stored milestones show that their cluster began as this one did; undefined if they have none in common. A
- * member that has caught up by snapshot lacks them, and asks the others. `blankIds` are those that are silent, run
- * etcd or take no backups.
+ * Whether stored milestones agree with this cluster's; undefined if they have none in common. A member that has caught
+ * up by snapshot lacks them, and asks the others. The result is pending if only a silent member could tell. `blankIds`
+ * are the members that are silent, run etcd or take no backups.
  */
 export async function compareMilestones(
   own: Member,
   stored: Milestones = {},
-): Promise<{
-  readonly isAlike: boolean | undefined;
-  readonly isAnyoneSilent: boolean;
-  readonly blankIds: readonly string[];
-}> {
+): Promise<{ readonly agree: boolean | undefined; readonly isPending: boolean; readonly blankIds: readonly string[] }> {
   const known = knownMilestones(own);
   const matchesOf = (other: Milestones = {}) =>
     Object.entries(stored).flatMap(([index, crc]) => (index in other ? [other[index] === crc] : []));
@@ -128,30 +124,31 @@ export async function compareMilestones(
   const otherIds = own.source.memberIds?.()?.filter((id) => id !== own.source.memberId) ?? [];
   const responses = asks ? ((await own.source.othersMilestones?.()) ?? []) : [];
   const matches = [known, ...responses].flatMap((each) => matchesOf(each));
-  const isAlike = matches.length > 0 ? !matches.includes(false) : undefined;
+  const agree = matches.length > 0 ? !matches.includes(false) : undefined;
   const blankIds = otherIds.filter((_, at) => asks && Object.keys(responses[at] ?? {}).length === 0);
-  return { isAlike, isAnyoneSilent: responses.includes(undefined), blankIds };
+  return { agree, isPending: agree === undefined && responses.includes(undefined), blankIds };
 }
 
 async function relationNow(own: Member, { history, segment, summary, lastRecord }: SegmentEnd): Promise<Relation> {
   const { source } = own;
   const view = await source.open();
   try {
-    const isAlike = isFormat1(history) || (view.step === undefined) === (segment.kind === 'polled');
+    // The steps of a polled cluster and those of a log cannot be compared.
+    const hasSameSteps = isFormat1(history) || (view.step === undefined) === (segment.kind === 'polled');
     const isInLog = summary?.stamp && source.hasApplied?.(summary.stamp);
-    const step = (isAlike ? view.step : undefined) ?? segment.end.step;
+    const step = (hasSameSteps ? view.step : undefined) ?? segment.end.step;
     if (isInLog === false) return 'foreign';
     // Two clusters that began empty may have the same last record, because their clients do the same.
-    if (!isInLog && (await compareMilestones(own, summary?.milestones)).isAlike === false) return 'foreign';
+    if (!isInLog && (await compareMilestones(own, summary?.milestones)).agree === false) return 'foreign';
     if (isBefore({ revision: view.revision, step }, segment.end)) return isInLog ? 'related' : 'foreign';
     if (lastRecord === undefined) {
       // Only a log tells a cluster from another one that had no keys yet. Without a log, every cluster continues that.
       const isEmpty = segment.end.revision === 1 && !summary?.stamp && !source.stamp?.();
-      return isAlike && (isInLog || isEmpty) ? 'own' : 'unknown';
+      return hasSameSteps && (isInLog || isEmpty) ? 'own' : 'unknown';
     }
     const revision = mainOf(lastRecord.key);
     if (revision > view.revision) return 'foreign';
-    if (await view.contains(lastRecord.key, lastRecord.value)) return isAlike ? 'own' : 'related';
+    if (await view.contains(lastRecord.key, lastRecord.value)) return hasSameSteps ? 'own' : 'related';
     if (revision <= source.compactRevision) return isInLog ? 'own' : 'unknown';
     return isInLog ? 'related' : 'foreign';
   } finally {

@@ -1,6 +1,5 @@
-// Several clusters may write to a target under one id: a clone, a restored cluster, or one that has lost its disks.
-// A writer that begins a timeline stores what `lineageAfter` says about those before it. From then on, `rivalsOf` tells
-// both the gauge and a restore whether the operator has to choose. All of these functions are pure.
+// Pure functions that keep the invariant "no silent choice" of timelines.md. A writer that begins a timeline stores the
+// result of `lineageAfter`. From then on, `rivalsOf` tells the gauge and a restore whether the operator has to choose.
 
 import { type Catalog, newestKnown } from '../catalog/catalog.ts';
 import { isFormat1 } from '../catalog/names.ts';
@@ -22,27 +21,45 @@ export type Relation =
 export interface Evidence {
   readonly relation: Relation;
   /** Whether their milestones agree; undefined if they have none in common. */
-  readonly isAlike: boolean | undefined;
+  readonly milestonesAgree: boolean | undefined;
+  /** Whether a member remembers the log entry with which the timeline ends. */
+  readonly knowsLastEntry: boolean;
+  /** Whether one must: the timelines overlap, the data has moved, or that entry's writer is still a member. */
+  readonly needsLastEntry: boolean;
+  /** Whether the data was copied or moved to another host or path while the target had all of its changes. */
+  readonly hasMovedWhenSaved: boolean;
   /** Whether the member's disk says that this is its timeline; undefined if it has no disk or log to go by. */
   readonly isRemembered: boolean | undefined;
   /** Whether the timeline has rivals, or an operator's choice may stand between the two. */
   readonly isContested: boolean;
   /** Whether an operator has chosen the timeline's cluster over the source's. */
   readonly isOverruled: boolean;
-  /** Whether the source may have been restored from it without being able to say so. */
+  /** Whether the timeline has no stamps, and the source began with data and is not behind it. */
   readonly mayBeRestored: boolean;
 }
 
 /** Whether a source is the cluster of a timeline, so that a restore may pass over that one. The first rule decides. */
 export function descends(evidence: Evidence): boolean {
-  const { relation, isAlike, isRemembered, isContested, isOverruled, mayBeRestored } = evidence;
-  // A clone provably continues an original that has been idle since.
-  if (isOverruled) return false;
+  const { relation, milestonesAgree, knowsLastEntry, isRemembered, isContested } = evidence;
+  // The operator chooses an idle original over its clone. The clone still has the original's last entry, and its next
+  // timeline would undo the choice.
+  if (evidence.isOverruled) return false;
+  // The cluster leaves its timeline, for example because a writer was suspect. Its log or last record is the proof.
   if (relation === 'own' || relation === 'related') return true;
-  if (mayBeRestored && !isContested) return true;
-  if (relation === 'foreign' || isAlike === false) return false;
-  // A clone has the same early milestones, so they count only while no clone is known.
-  return isRemembered === true || (!isContested && (isAlike === true || isRemembered === undefined));
+  // A source without a log is restored to an earlier point and writes on. Its records contradict the timeline, and it
+  // has no origin to show for that, so every later restore would ask.
+  if (evidence.mayBeRestored && !isContested) return true;
+  // All members start on empty disks, with the same id. The earlier timeline has the only copy of the lost data.
+  if (relation === 'foreign' || milestonesAgree === false) return false;
+  // From here on, log and records are compacted past the timeline's end. A staging copy of a data directory gets here
+  // with its original's memory. Data that merely moves continues its timeline at once, unless the target is down.
+  if (evidence.hasMovedWhenSaved) return false;
+  // A clone from last week has the early milestones too, but none of its members has seen the original's last entry.
+  if (evidence.needsLastEntry && !knowsLastEntry) return false;
+  // The target was down across a restart and a compaction. The member's disk still names the timeline.
+  if (isRemembered) return true;
+  // The same, but the leader is new or has no disk. A clone would look like this too, so none may be known.
+  return !isContested && (milestonesAgree || knowsLastEntry || isRemembered === undefined);
 }
 
 /** What all segments of a timeline repeat about those before it. */
@@ -58,7 +75,9 @@ export function lineageAfter(
   forkedId: string | undefined,
 ): Lineage {
   const rivals = current.flatMap(({ catalog, descent, evidence }) => {
+    // After a lost disk, the empty cluster begins a second timeline. The lost one must stay a rival of that one too.
     const earlier = descent?.rivals ?? earlierRivalsOf(catalog, descent, catalogs).map(({ history }) => history.id);
+    // A first leader dies before any key is written. Its timeline proves nothing, but has nothing to lose either.
     const isRival = !descends(evidence) && (newestKnown(catalog).end.revision > 1 || descent?.chosen);
     return isRival ? [...earlier, catalog.history.id] : earlier;
   });
@@ -87,12 +106,15 @@ export function rivalsOf(own: Catalog, descent: Descent | undefined, catalogs: r
 /** The earlier timelines that can be restored, and that `own` does not descend from. */
 function earlierRivalsOf(own: Catalog, descent: Descent | undefined, catalogs: readonly Catalog[]): readonly Catalog[] {
   const restorable = catalogs.slice(catalogs.indexOf(own) + 1).filter(({ copies }) => copies.length > 0);
+  // The last segments are damaged. They may have named the timeline from before a lost disk, so assume that they did.
   if (descent === undefined && !isFormat1(own.history)) return restorable;
   const { rivals, chosen, stamp, isPolled } = descent ?? {};
-  // Without a base backup, a restore needs an earlier timeline, and the last one may be the wrong cluster's.
+  // The operator has just chosen this cluster, and its first base backup fails. A restore then needs an earlier
+  // timeline, and the newest of those may be the rejected cluster's.
   if (own.copies.length === 0 && (chosen !== undefined || rivals?.length)) return restorable;
   if (rivals !== undefined) return restorable.filter(({ history }) => rivals.includes(history.id));
-  // An earlier release has not recorded them. A member that has lost its disk begins again with low revisions.
+  // An earlier release has recorded no rivals. A cluster that loses its disks begins again with low revisions. So does
+  // one that is restored to an earlier point, but its first base backup has keys.
   const first = own.copies[0]?.revision ?? Number.POSITIVE_INFINITY;
   const mayBeRestored = isFormat1(own.history) || isPolled || stamp?.origin !== undefined;
   if (mayBeRestored && first > 1) return [];

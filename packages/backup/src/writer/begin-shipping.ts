@@ -132,9 +132,14 @@ export async function shippingFromNow(
 function shippingAfter(context: WriterContext, end: SegmentEnd, runMs: number): Shipping {
   const { history, segment, summary, lastRecord } = end;
   assert(summary !== undefined, 'only a timeline of format 2 is continued');
+  const { source, memory } = context;
+  const isBehind = source.step !== undefined && source.revision < segment.end.revision;
+  assert(
+    history.clusterId === source.clusterId && !isBehind,
+    'one cluster: a member has the timeline that it continues',
+  );
   void rememberMilestones(context, summary.milestones);
   const tail = tailOf(summary, lastRecord, segment.authRevision);
-  const { source, memory } = context;
   // The same last record says nothing about users, roles and leases. The log proves that they are the source's. Under
   // load it reaches back only a moment, and the member must have found the timeline to be its own before.
   const isRemembered = memory.value.timelineId === history.id && !memory.hasMoved;
@@ -180,9 +185,8 @@ export async function overlapsWithItself(
     const evidence = await evidenceOn(context, catalog, end, { own: tail, overlaps: true });
     // Just after a snapshot, the log has no entry for a stamp.
     const hasStamps = end.summary?.stamp !== undefined && tail.stamp !== undefined;
-    // A clone may remember its original's timeline too, so only proof counts.
-    const proof = { ...evidence, isRemembered: false, mayBeRestored: false };
-    if (!(hasStamps || evidence.isAlike) || !descends(proof)) return evidence.isPending ? undefined : false;
+    const isComparable = hasStamps || evidence.milestonesAgree || evidence.knowsLastEntry;
+    if (!isComparable || !descends(evidence)) return evidence.isPending ? undefined : false;
   }
   return true;
 }
@@ -220,7 +224,8 @@ async function lineageOf(
       throw new Error('a member that may know whether the last timeline is of this cluster does not respond');
     }
     // The next leader may have only the early ones.
-    if (descends(evidence) && evidence.isAlike) await rememberMilestones(context, end?.summary?.milestones);
+    if (descends(evidence) && (evidence.milestonesAgree || evidence.knowsLastEntry))
+      await rememberMilestones(context, end?.summary?.milestones);
     current.push({ catalog, descent: descentOf(end), evidence });
   }
   return lineageAfter(current, catalogs, forkedId);
@@ -243,8 +248,8 @@ function readAnyEnd({ target, format }: WriterContext, catalog: Catalog): Promis
 }
 
 /**
- * `end` is undefined if it cannot be read. `own` is of a timeline that the source continues, if there is one. With
- * `overlaps`, timelines were written side by side. The evidence is pending while a silent member may know more.
+ * Gathers what `descends` judges. `end` is undefined if it cannot be read. `own` is of a timeline that the source
+ * continues, if there is one. The evidence is pending while a silent member may know more.
  */
 async function evidenceOn(
   context: WriterContext,
@@ -253,36 +258,34 @@ async function evidenceOn(
   { own, overlaps }: { readonly own: Lineage | undefined; readonly overlaps: boolean },
 ): Promise<Evidence & { readonly isPending: boolean }> {
   const { source, memory } = context;
-  const { stamp, rivals = [], chosen } = end?.summary ?? {};
+  const { stamp, rivals = [], chosen, milestones } = end?.summary ?? {};
   const isBehind = () => source.revision < newestKnown(catalog).end.revision;
   const relation = end ? await relationTo(context, end) : isBehind() ? 'foreign' : 'unknown';
-  const isUnreadable = end === undefined && !isFormat1(catalog.history);
+  const [isUnreadable, isPolled] = [end === undefined && !isFormat1(catalog.history), end?.segment.kind === 'polled'];
   const isRemembered = memory.value.timelineId === catalog.history.id;
-  const isUnstamped = !isUnreadable && stamp === undefined && end?.segment.kind !== 'polled';
   const canRemember = isUnreadable || (stamp !== undefined && memory.isDurable);
   const isUnproven = relation === 'unknown' || (relation === 'own' && !(stamp && source.hasApplied?.(stamp)));
   await rememberMilestones(context);
-  const { isAlike, isAnyoneSilent } = await compareMilestones(context, end?.summary?.milestones);
-  // A copy of a data directory has the memory and the early milestones of its original. A polling writer has no data.
-  const needsProof = overlaps && !isFormat1(catalog.history) && end?.segment.kind !== 'polled';
-  const mayBeCopy = relation === 'unknown' && (needsProof || memory.hasMoved) && source.step !== undefined;
-  const hasWaited = memory.hasMoved && memory.value.unsavedSinceMs !== undefined;
-  // After a change of leader or an outage of the target, the last segment's writer still knows its entry of the log.
-  // That entry also stands in for milestones, which a writer lacks if its log had passed them.
-  const asks = mayBeCopy ? needsProof || hasWaited : relation === 'unknown';
-  const last = asks && stamp ? await compareMilestones(context, { [stamp.index]: stamp.crc }) : undefined;
-  // If that writer is a member and does not know it, this is an older copy with the same host names and paths.
+  const early = await compareMilestones(context, milestones);
+  // A polling writer has no data that could be cloned, and format 1 has only the wall clock to show an overlap.
+  const isSideBySide = overlaps && !isFormat1(catalog.history) && !isPolled;
+  const hasMoved = memory.hasMoved && source.step !== undefined;
+  const hasMovedWhenSaved = hasMoved && memory.value.unsavedSinceMs === undefined;
+  const asks = relation === 'unknown' && stamp !== undefined && !hasMovedWhenSaved;
+  const last = await compareMilestones(context, asks ? { [stamp.index]: stamp.crc } : {});
   const writerId = source.memberIds?.()?.find((id) => end?.segment.writer.startsWith(memberTagOf(id)));
-  const wouldKnow = writerId !== undefined && last?.blankIds.includes(writerId) === false && memory.isDurable;
-  const isDisowned = (mayBeCopy || wouldKnow) && !last?.isAlike;
-  const isOpen = isAlike === undefined && isAnyoneSilent && isUnproven && !isRemembered;
+  const writerWouldKnow = asks && writerId !== undefined && !last.blankIds.includes(writerId) && memory.isDurable;
   return {
-    isPending: isOpen || (mayBeCopy && last?.isAnyoneSilent === true && last.isAlike === undefined),
-    relation: isDisowned ? 'foreign' : mayBeCopy && hasWaited ? 'related' : relation,
-    isAlike: isAlike ?? last?.isAlike,
-    isRemembered: isRemembered || canRemember ? isRemembered : undefined,
+    isPending: (early.isPending && isUnproven && !isRemembered) || (last.isPending && (isSideBySide || hasMoved)),
+    relation: last.agree === false ? 'foreign' : relation,
+    milestonesAgree: early.agree,
+    knowsLastEntry: last.agree === true,
+    needsLastEntry: isSideBySide || hasMoved || writerWouldKnow,
+    hasMovedWhenSaved,
+    // A clone that runs beside its original remembers the original's timeline too.
+    isRemembered: isRemembered || canRemember ? isRemembered && !isSideBySide : undefined,
     isContested: rivals.length > 0 || chosen !== own?.chosen,
     isOverruled: own !== undefined && chosen !== undefined && chosen !== own.chosen,
-    mayBeRestored: isUnstamped && !needsProof && !source.beganEmpty && !isBehind(),
+    mayBeRestored: !isUnreadable && !stamp && !isPolled && !isSideBySide && !source.beganEmpty && !isBehind(),
   };
 }
