@@ -1,3 +1,4 @@
+import { assert } from '@quorate/ports';
 import { type BackupTarget, pagesOf, type StoredObject } from '../target/backup-target.ts';
 import { type Catalog, type FoldedSegments, firstIndex, newestKnown, precedes, type Segment } from './catalog.ts';
 import type { BaseBackup } from './listed-bases.ts';
@@ -113,6 +114,8 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
     return base === undefined ? [] : [{ history, base, keptName: changes.at(-1)?.name }];
   });
   const bases = catalogs.flatMap(({ copies }) => copies.filter((copy) => removed.has(copy)));
+  const kept = catalogs.filter((each) => each === own || isRival(each)).flatMap(({ copies }) => copies.slice(-1));
+  assert(!kept.some((base) => removed.has(base)), 'safe expiry: the cluster and its rivals keep a base backup');
   const names = [...removed].filter((key) => typeof key === 'string');
   return { bases, names, folded, isShortened: removed.size > expiredCount };
 }

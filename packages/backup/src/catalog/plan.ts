@@ -1,5 +1,6 @@
 // Pure functions of a listing. The gauge, verification and restores all go by them.
 
+import { assert } from '@quorate/ports';
 import type { Catalog, Segment } from './catalog.ts';
 import { type BaseBackup, isUnconfirmedAt } from './listed-bases.ts';
 import { isFormat1, writerOfBase } from './names.ts';
@@ -75,9 +76,11 @@ export function planPositions(
   let reached = copy.position;
   for (const segment of branch) {
     if (!isBefore(reached, last) || !isBefore(reached, segment.end)) continue;
+    assert(!isBefore(reached, segment.start), 'no gap: each segment of a plan continues the one before');
     changes.push(segment);
     reached = segment.end;
   }
+  assert(!isBefore(reached, last), 'no gap: a plan reaches its recovery point');
   return { copy, changes };
 }
 

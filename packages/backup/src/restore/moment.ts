@@ -1,3 +1,4 @@
+import { assert } from '@quorate/ports';
 import { readEnd } from '../ancestry/own-timeline.ts';
 import { isSucceeded } from '../ancestry/rivals.ts';
 import { BackupError, ignoreUnreadable } from '../backup-error.ts';
@@ -131,6 +132,9 @@ export async function findPointIn(listed: readonly Catalog[], reading: Reading, 
   // A writer that has left a timeline has the position at which it did so in both.
   if (second === undefined || writer !== undefined) {
     const namedBy = point ? 'point' : (revision ?? atMs) === undefined ? 'nothing' : 'time or revision';
+    const latest = catalogs.find(({ history }) => history.clusterId === first.clusterId);
+    const isNewest = first.catalog === latest && !isBefore(first.last, newestKnown(latest).end) && !first.isSuspect;
+    assert(namedBy !== 'nothing' || isNewest, 'no silent choice: the default is the newest write, and not suspect');
     await requireOneBranch(first, namedBy, reading);
     const others = namedBy === 'nothing' ? byCluster(ofCluster).filter(hasBase) : [];
     const ids = others.flatMap(([newest]) => newest?.history.clusterId ?? []);

@@ -12,12 +12,12 @@ import { hasNextTimeline, listLatest } from './latest-objects.ts';
 import type { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
 
-/** How often the timeline's notes and end, and the heads of other timelines are read, in milliseconds. */
+/** Between two listings, the audit polls notes, heads and the latest objects at this interval, in milliseconds. */
 const notesEveryMs = 15_000;
-/** The end is listed less often if it has very many objects, or a folder must be searched for them. */
+/** The latest objects are polled less often if they are very many, or a folder must be searched for them. */
 const latestMsPerObject = 3;
 const latestMsPerSegment = 0.1;
-/** The end begins where shipping was at least this many milliseconds ago, because a clone's object may arrive late. */
+/** They reach back at least this many milliseconds of shipping, because a clone's object may arrive late. */
 const latestMsMin = 60_000;
 /** The whole target is listed again after this time for each of its segments, within these bounds. */
 const listMsPerSegment = 100;
@@ -68,7 +68,10 @@ export type Finding = 'damaged' | 'forked' | 'suspect' | 'overlap' | 'chosen';
 /** `isPending` says that a silent member may know an overlapping timeline to be the cluster's own. */
 type OnListed = (catalogs: readonly Catalog[], finding: Finding | undefined, isPending: boolean) => void;
 
-/** Lists the target from time to time. Only what a listing shows counts as restorable. */
+/**
+ * Keeps the invariant "true gauge" of timelines.md. A target may accept an object and lose it, so only what a listing
+ * shows counts as restorable. A large target is listed once an hour, and cheap polls bring the listing forward.
+ */
 export class Audit {
   readonly shipping: Shipping;
   coverage: Coverage;
@@ -80,9 +83,9 @@ export class Audit {
   readonly #firstAuthRevision: number;
   /** For each timeline, the running time up to which its segments are no news. */
   readonly #knownRunMs = new Map<string, number>();
-  /** The revisions at which the end begins now and next, and since when. */
+  /** Polls list from `revision` on. Shipping had reached `next` at `sinceMs`, and they move on to it a minute later. */
   #latest: { readonly revision: number; readonly next: number; readonly sinceMs: number };
-  /** The last parts of the base backups that the end had when it was last listed. */
+  /** The last parts of the base backups that the last poll has seen. */
   #latestBases: readonly string[] = [];
   /** By the last listing. */
   #newestHistory: History | undefined;
@@ -119,11 +122,12 @@ export class Audit {
     return this.#context.clock.monotonicMs() >= this.#notesAtMs;
   }
 
-  /** Lists the target if that is due, if the verifier or an operator has left a note, or a rival has appeared. */
   async run(): Promise<void> {
     const { source, target, clock } = this.#context;
     if (clock.monotonicMs() < this.#listAtMs) {
+      // The verifier has found damage, or an operator waits for a base backup. Both have left a note.
       const notes = await target.list(notesPrefix(this.shipping.history));
+      // A clone or a rehearsal writes a timeline of its own, so a restore would ask. Its head shows that.
       for await (const { history, segment } of readHeads(this.#context, source.clusterId, this.shipping.history)) {
         this.#notice(history, segment.runMs);
       }
@@ -140,12 +144,12 @@ export class Audit {
       const { catalogs, own, branches, shipped } = await this.shipping.list(!this.coverage.isListed);
       const { history } = shipped;
       const coverage = coverageOf(catalogs, shipped);
-      // What is missing shows at once, because the next requests may fail.
+      // A segment is gone, and then the target stops responding. The gauge must not wait for the requests below.
       const { isComplete, restorable, damagedRunMs } = coverage;
       if (!isComplete) this.coverage = { ...this.coverage, isComplete, restorable, damagedRunMs };
       const overlaps = await overlapsWithItself(this.#context, catalogs, this.shipping, this.#left);
       for (const each of catalogs) this.#learn(each.history, newestKnown(each).runMs);
-      // These count as rivals already, however much they write.
+      // A running clone stores a segment every few seconds. It is a rival already, so these must cause no listings.
       for (const each of currentTimelines(catalogs)) this.#learn(each.history, Number.POSITIVE_INFINITY);
       const others = catalogs.filter((each) => each !== own && !isFormat1(each.history));
       const dormant = others.filter((each) => Number.isFinite(this.#knownRunMs.get(each.history.id)));
@@ -154,28 +158,32 @@ export class Audit {
       this.#notesAtMs = clock.monotonicMs() + notesEveryMs;
       this.#listAtMs = clock.monotonicMs() + listPauseMsOf(catalogs);
       [this.#newestHistory, this.#segmentCount] = [catalogs[0]?.history, segmentCountOf(catalogs)];
-      // An emptied target is reported when the next segment is shipped.
+      // Somebody empties the target. Shipping reports that with its next segment, so it is not called damage here.
       const hasBroken = this.#wasWhole && !isWhole(coverage) && catalogs.length > 0;
       this.#wasWhole = isWhole(coverage);
       const isChosen = own?.notes.some((name) => name.startsWith(requestPrefix(history, 'default')));
       const isLeft = isChosen ? 'chosen' : own && isSuspect(own) ? 'suspect' : overlaps ? 'overlap' : undefined;
-      // In a timeline that two clusters share, a request does not say which of them is meant.
+      // The operator asks for a timeline that a clone has written to as well. Both would read the request and claim
+      // the choice, so they must part first.
       const end = branches === 'forked' ? branches : isLeft;
       this.#onListed(catalogs, end ?? (hasBroken ? 'damaged' : undefined), overlaps === undefined);
       return catalogs;
     });
   }
 
-  /** Looks for what a clone has stored. A segment of its own ends shipping. Anything else needs the whole listing. */
+  /** A clone stores one object and dies before its head. No head shows that, but a restore would read the object. */
   async #readLatest(): Promise<void> {
     const { target, clock, begunBases } = this.#context;
     const [{ history, position }, nowMs] = [this.shipping, clock.monotonicMs()];
     const { segments, bases, count } = await listLatest(target, history, this.#latest.revision);
+    // It was a segment in this timeline, which may now end with the clone's data. Shipping ends.
     await this.shipping.hasForeignSegment(segments);
+    // It was a base backup, or the start of a new timeline. Only a listing tells those from a former leader's.
     const known = [...this.#latestBases, this.coverage.base?.parts.at(-1)];
     if (bases.some((name) => !known.includes(name) && !begunBases.has(parentOf(name)))) this.#listAtMs = 0;
     if (await hasNextTimeline(target, this.#newestHistory ?? history)) this.#listAtMs = 0;
     this.#latestBases = bases;
+    // It was a segment in the timeline of a cluster that the operator had rejected, which makes that a rival again.
     let othersCount = 0;
     for (const [other, revision] of this.#dormant) {
       const latest = await listLatest(target, other, revision);
@@ -213,6 +221,7 @@ function isWhole({ isComplete, hasNewDamage }: Coverage): boolean {
   return isComplete && !hasNewDamage;
 }
 
+/** A clone stores a base backup between two segments of its original. Its writer has no segment at that position. */
 function isUnproven(
   window: Window,
   base: BaseBackup,

@@ -1,4 +1,4 @@
-import { type Clock, type Logger, Periodic, type Random } from '@quorate/ports';
+import { assert, type Clock, type Logger, Periodic, type Random } from '@quorate/ports';
 import { knownMilestones } from '../ancestry/own-timeline.ts';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
@@ -70,20 +70,7 @@ export interface BackupWriterOptions {
  * Keeps a cluster's backups up to date. Shipping changes, taking base backups and expiring are jobs of their own. So is
  * the audit, which lists the target for the other two. A failure is retried, and never concerns the member.
  *
- * - A position orders all changes. It is a revision and an index in the raft log, so it is the same on every member.
- *   Writers therefore need no agreement: if two write at once, their segments overlap.
- * - A timeline belongs to one cluster. A writer continues it only if its log has the entry that the last segment names
- *   or, if the log is too short, its database has the last record.
- * - A clone continues it too, until one of the two notices. With each segment, a writer stores the timeline's *head*,
- *   and reads it before the next. If that names a segment that its own log contradicts, the writer leaves. Restores
- *   follow one writer's segments backwards, so they never mix the two.
- * - A base backup has a note until `confirm` of the source says that a majority agrees. Once its revision is compacted,
- *   it is confirmed only from a later one on. Only the process that took it can do that; another takes a new one. A new
- *   timeline records which earlier ones it does not descend from, and the ids of the clusters that its own was restored
- *   from.
- * - The target's listing decides what can be restored, for the gauge, `list`, verification and restores alike. It is
- *   not a snapshot, so a restore repeats it until it reaches the head.
- * - Expiry counts the time that writers have run, which no step of the wall clock changes.
+ * `timelines.md` in this package has the invariants, and why the jobs keep them.
  */
 export class BackupWriter {
   readonly #options: BackupWriterOptions;
@@ -145,6 +132,7 @@ export class BackupWriter {
     const jobs = Object.values(this.#jobs);
     const [unsavedMs, rivalMs] = [this.#missingMs(), this.#rivals.ageMs];
     const missingMs = rivalMs === undefined ? unsavedMs : Math.max(unsavedMs ?? 0, rivalMs);
+    assert(this.#rivals.count === 0 || (missingMs ?? 0) > 0, 'true gauge: it counts while a restore would ask');
     const mark = coverage?.isComplete ? shipping?.tail.mark : undefined;
     return {
       isWriting: shipping !== undefined,

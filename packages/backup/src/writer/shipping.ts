@@ -168,7 +168,7 @@ export class Shipping {
       this.#pending = { batch, encoded: await this.#encode(batch) };
     }
     const { batch, encoded } = this.#pending;
-    assert(comparePositions(batch.summary.start, this.position) === 0, 'a segment begins where the last one ended');
+    assert(comparePositions(batch.summary.start, this.position) === 0, 'no gap: a segment begins where the last ended');
     if (this.#lastName !== undefined) {
       const [isThere, isForked] = await Promise.all([target.has(this.#lastName), this.#hasForeignHead()]);
       if (isForked) return 'forked';

@@ -26,7 +26,7 @@ export function nextState(state: WriterState, event: WriterEvent): WriterState {
   if (event.is === 'begun') {
     const { history } = event.audit.shipping;
     assert(state.is === 'starting', 'a writer ships to one timeline at a time, and only while it is responsible');
-    assert(!left?.isForked || left.history.id !== history.id, 'a writer never returns to a timeline with a clone');
+    assert(!left?.isForked || left.history.id !== history.id, 'one cluster: a writer never returns to a clone');
     return { is: 'shipping', audit: event.audit, left };
   }
   if (event.is !== 'restart') {

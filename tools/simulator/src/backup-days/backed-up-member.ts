@@ -1,7 +1,7 @@
 import { BackupVerifier, BackupWriter, DatabaseSource } from '@quorate/backup';
 import { Database } from '@quorate/bbolt';
 import { Backend, noLeases, Store } from '@quorate/mvcc-store';
-import type { Disk, Logger } from '@quorate/ports';
+import { type Disk, InvariantError, type Logger } from '@quorate/ports';
 import { DeleteRangeRequest, PutRequest } from '@quorate/protocol';
 import { SimulatedDisk } from '@quorate/simulated-ports';
 import { outcome } from '../checks/backup-check.ts';
@@ -261,8 +261,11 @@ export class BackedUpMember {
   }
 
   #logger(): Logger {
-    const say: Logger['warn'] = (message, { error = '', reason = '' } = {}) =>
+    const say: Logger['warn'] = (message, { error = '', reason = '' } = {}) => {
+      // Jobs retry after any error.
+      if (error instanceof InvariantError) this.#world.violations.addError('no exception', error);
       this.#world.trace.tell(this.name, () => `${message} ${error}${reason}`);
+    };
     return { debug: say, info: say, warn: say, error: say };
   }
 }
