@@ -36,7 +36,9 @@ function isLargeLeaf({ isLeaf, count }: Page): boolean {
   return isLeaf && count <= transientRecordsMax;
 }
 
-/** The buffer that pages are read into. Most are one page long, and making their views costs as much as checking them. */
+/**
+ * The buffer that pages are read into. Most are one page long, and making their views costs as much as checking them.
+ */
 function scratchOf(pageSize: number) {
   const buffer = new ArrayBuffer(Math.max(scratchBytes, pageSize));
   const onePage = new Uint8Array(buffer, 0, pageSize);

@@ -95,7 +95,8 @@ async function readMembers(
   const clusterId = hexId(list.header.cluster_id ?? '0');
   const servingId = hexId(list.header.member_id ?? '0');
   const listed = (list.members ?? []).map(listedMember);
-  // Through a tunnel or into a container, the members' loopback addresses are not ours. The one that responded shows it.
+  // Through a tunnel or into a container, the members' loopback addresses are not ours. The one that responded shows
+  // it.
   const isElsewhere = await isVacantAt(
     source,
     listed.find(({ id }) => id === servingId),
@@ -231,7 +232,7 @@ async function withStatus(
   }
 }
 
-async function isVacantAt(source: ClusterSource, member: MemberView | undefined): Promise<boolean> {
+async function isVacantAt(source: ClusterSource, member: ListedMember | undefined): Promise<boolean> {
   const urls = member ? [...member.clientUrls, ...member.peerUrls] : [];
   return urls.length > 0 && (await Promise.all(urls.map((url) => source.isVacant?.(url)))).every(Boolean);
 }

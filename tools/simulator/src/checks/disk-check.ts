@@ -170,8 +170,8 @@ export class DiskCheck {
   }
 
   /**
-   * Copies a disk now, and returns its check. Damage excuses only a refusal to start. `synced` is the file that is being
-   * synced, which may fail on the copy.
+   * Copies a disk now, and returns its check. Damage excuses only a refusal to start. `synced` is the file that is
+   * being synced, which may fail on the copy.
    */
   #copy(machine: SimulatedMember, when: string, survival: Survival, synced?: string): Recovery | undefined {
     const { clock, promises, safety, history, applies, model, violations } = this.#cluster;

@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url';
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 
 /**
- * The names of all coverage marks in the packages and the simulator, sorted, and those of the SDK's workload if it runs. A
- * name is repeated if several places have it.
+ * The names of all coverage marks in the packages and the simulator, sorted, and those of the SDK's workload if it
+ * runs. A name is repeated if several places have it.
  */
 export function marksInSource(withSdk = true): string[] {
   const own = ['checks', 'cluster', ...(withSdk ? ['applications'] : [])].map(

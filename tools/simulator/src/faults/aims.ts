@@ -49,7 +49,9 @@ const duringInstallation: readonly Blow[] = [
   ['hung-log', 'new-term', 'forced-commits'],
 ];
 
-/** The blows that are most likely to make a rare state rarer, by its mark. An empty one lets the state run its course. */
+/**
+ * The blows that are most likely to make a rare state rarer, by its mark. An empty one lets the state run its course.
+ */
 export const aims: Readonly<Record<string, readonly Blow[]>> = {
   'a large write begins while a forced commit waits': [...crashes.slice(2), ['database-copies'], ['stop'], []],
   'a leader is elected': [['slow-log', 'member-changes'], ['lease-calls'], [], []],

@@ -159,7 +159,8 @@ export class RecoveryDrill {
     zeroDatabaseHeader(copy.disk);
     await this.#pass(5 * settledMs);
     right.heldDown--;
-    // If it can miss a snapshot, it does so once it has found the difference. The optional checks would stop all writes.
+    // If it can miss a snapshot, it does so once it has found the difference. The optional checks would stop all
+    // writes.
     const { snapshotEntries, corruptCheckMs, initialCorruptCheck } = this.#cluster.settings;
     if (snapshotEntries > 20 || corruptCheckMs > 0 || initialCorruptCheck > 0) return;
     await this.#pass(8 * settledMs);

@@ -12,8 +12,8 @@
 // - Faults follow marks. `mark('…')` names a rare branch in the product. Crashes, stalls and calls are aimed at the
 //   moment after one. With `--marks`, a search fails if no seed reaches one of them. Elections are aimed at members
 //   that return from an absence (faults/comebacks.ts). Most runs also steer (faults/steering.ts): they choose the
-//   next fault by the mark that a member reaches. After the plan, they lead the healed cluster into one rare state after
-//   another, and it must heal from each.
+//   next fault by the mark that a member reaches. After the plan, they lead the healed cluster into one rare state
+// after   another, and it must heal from each.
 // - Disks are checked without waiting for a crash. A copy loses power in the middle of an operation, and a member
 //   starts from it. It must have the vote and entries that the member promised in its messages, and no quorum of copies
 //   may elect a leader that lacks a committed entry. From a damaged copy it may refuse to start. Some copies first
