@@ -90,7 +90,7 @@ const shared: Stage = [
     { name: 'earlier-releases', minutes: 16, command: many(tests('earlier-programs.long')) },
     { name: 'costliest', minutes: 9, command: many(tests(...files(costliest))) },
     { name: 'kubernetes-events', minutes: 2, command: 'tools/e2e/kubernetes.sh events' },
-    { name: 'kubernetes-split', minutes: 1, command: 'tools/e2e/kubernetes.sh split' },
+    { name: 'kubernetes-split', minutes: 2, command: 'tools/e2e/kubernetes.sh split' },
     { name: 'slow-stories', minutes: 10, command: tests(...files(slowStories)) },
   ],
   [
