@@ -195,7 +195,7 @@ function ignoreMissing(error: Error): void {
   if (error.name !== 'NoSuchKey') throw error;
 }
 
-/** Answers without a body, such as those to HEAD, have no error that the client knows. */
+/** Responses without a body, such as those to HEAD, have no error that the client knows. */
 function describe(cause: unknown): { readonly name: string; readonly message: string } {
   if (!(cause instanceof Error)) return { name: 'Error', message: String(cause) };
   const { name, message } = cause;

@@ -57,7 +57,7 @@ describe('whatever a target does', () => {
 
   it.each([
     ['no change is lost if it was compacted in the meantime', Number.POSITIVE_INFINITY, 1, 1],
-    ['changes that take too much memory and were compacted are replaced by a new copy', 10_000, 1, 2],
+    ['changes that take too much memory and were compacted are replaced by a new base backup', 10_000, 1, 2],
     ['the same if nothing had been written before', 10_000, 0, 2],
   ])('%s', async (_, processBytes, putsBefore, spans) => {
     const cluster = await SmallCluster.create(1, processBytes);
@@ -133,7 +133,7 @@ it('a member that takes over after a compaction has what the one before had not 
   }
 });
 
-it('a restored cluster with the same id gets a history of its own', async () => {
+it('a restored cluster with the same id gets a timeline of its own', async () => {
   const before = await SmallCluster.create();
   const writer = before.writer();
   writer.start();
@@ -150,37 +150,37 @@ it('a restored cluster with the same id gets a history of its own', async () => 
   next.start();
   await after.clock.advance(20 * second);
   next.stop();
-  const histories = await readCatalogs(before.target, clusterId);
-  expect(histories).toHaveLength(2);
+  const catalogs = await readCatalogs(before.target, clusterId);
+  expect(catalogs).toHaveLength(2);
   expect((await restored(before, {})).hash).toBe(await after.hash());
-  const atMs = histories[1]?.changes.at(-1)?.toMs ?? 0;
+  const atMs = catalogs[1]?.changes.at(-1)?.toMs ?? 0;
   expect((await restored(before, { atMs })).hash).toBe(await before.hash());
 });
 
-it('what no promised moment needs is removed, and every promised moment remains', async () => {
+it('objects that no promised recovery point needs are removed, and every such point remains', async () => {
   const part = hour / 20;
   const cluster = await SmallCluster.create();
   const { clock, random } = cluster;
   const writer = cluster.writer({ keepMs: 6 * part, copyEveryMs: 2 * part });
   writer.start();
-  const moments: { atMs: number; revision: number }[] = [];
+  const points: { atMs: number; revision: number }[] = [];
   for (let step = 0; step < 30; step++) {
     cluster.put('a', String(step));
     await clock.advance(part);
-    moments.push({ atMs: clock.wallMs(), revision: cluster.store.revision });
+    points.push({ atMs: clock.wallMs(), revision: cluster.store.revision });
   }
   await clock.advance(40 * second);
   writer.stop();
   const catalogs = await readCatalogs(cluster.target, clusterId);
   expect(catalogs[0]?.copies.length).toBeLessThan(6);
   expect(catalogs[0]?.changes[0]?.fromMs).toBeGreaterThan(clock.wallMs() - 13 * part);
-  const promised = moments.filter(({ atMs }) => atMs > clock.wallMs() - 6 * part);
-  for (const { atMs, revision } of [promised[0], promised[random.below(promised.length)]] as typeof moments) {
+  const promised = points.filter(({ atMs }) => atMs > clock.wallMs() - 6 * part);
+  for (const { atMs, revision } of [promised[0], promised[random.below(promised.length)]] as typeof points) {
     expect((await restored(cluster, { atMs })).revision).toBe(revision);
   }
 });
 
-it('a place that is exchanged and comes back holds everything again', async () => {
+it('a target that is exchanged and comes back holds everything again', async () => {
   const cluster = await SmallCluster.create();
   const { clock, disk, store } = cluster;
   const writer = cluster.writer();
@@ -203,7 +203,7 @@ it('a place that is exchanged and comes back holds everything again', async () =
   expect(await readCatalogs(cluster.target, clusterId)).toHaveLength(1);
 });
 
-it('a missing piece is reported instead of an old state being taken for the newest', async () => {
+it('a missing segment is reported instead of an old state being taken for the newest', async () => {
   const cluster = await SmallCluster.create();
   const writer = cluster.writer();
   writer.start();

@@ -5,13 +5,13 @@ import { clusterId, hashOf, restored, SmallCluster } from './testdata/small-clus
 
 const second = 1000;
 
-describe('every moment of a random history comes back as it was', () => {
+describe('every recovery point of random writes comes back as it was', () => {
   it.each([1, 2, 3, 4])('seed %i', async (seed) => {
     const cluster = await SmallCluster.create(seed);
     const { clock, random, store } = cluster;
     const writer = cluster.writer({ copyEveryMs: 2 * 60 * second });
     writer.start();
-    const moments: { atMs: number; revision: number; hash: string }[] = [];
+    const points: { atMs: number; revision: number; hash: string }[] = [];
     for (let step = 0; step < 300; step++) {
       const key = `key-${random.below(20)}`;
       for (let count = random.below(4); count > 0; count--) cluster.put(key, `value ${step}.${count}`);
@@ -19,20 +19,20 @@ describe('every moment of a random history comes back as it was', () => {
       const compacts = random.below(40) === 0 && store.revision - 20 > store.compactRevision;
       if (compacts) cluster.compact(store.revision - 20);
       await clock.advance((compacts ? 2 : random.below(4)) * second + 100);
-      moments.push({ atMs: clock.wallMs(), revision: store.revision, hash: await hashOf(store, clock) });
+      points.push({ atMs: clock.wallMs(), revision: store.revision, hash: await hashOf(store, clock) });
     }
     await clock.advance(10 * second);
     writer.stop();
     for (let count = 0; count < 8; count++) {
-      const { revision } = moments[30 + random.below(moments.length - 30)] as (typeof moments)[number];
-      const last = moments.findLast((moment) => moment.revision === revision);
+      const { revision } = points[30 + random.below(points.length - 30)] as (typeof points)[number];
+      const last = points.findLast((point) => point.revision === revision);
       expect(await restored(cluster, { revision })).toMatchObject({ revision, hash: last?.hash });
     }
   });
 });
 
 describe('a backup', () => {
-  it('has the leases of its moment', async () => {
+  it('has the leases of its recovery point', async () => {
     const cluster = await SmallCluster.create();
     const { backend, clock } = cluster;
     const writer = cluster.writer();
@@ -64,8 +64,8 @@ describe('a backup', () => {
       await cluster.clock.advance(second);
     }
     for (const writer of writers) writer.stop();
-    const copies = (await cluster.target.list(`${clusterId}/`)).filter(({ name }) => name.includes('/bases/'));
-    expect(copies).toHaveLength(1);
+    const bases = (await cluster.target.list(`${clusterId}/`)).filter(({ name }) => name.includes('/bases/'));
+    expect(bases).toHaveLength(1);
     for (const revision of [revisions[20], revisions[45], revisions[70]] as number[]) {
       expect((await restored(cluster, { revision })).revision).toBe(revision);
     }

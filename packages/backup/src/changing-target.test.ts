@@ -5,7 +5,7 @@ import { NodeDisk } from '@quorate/node-ports';
 import { DiskError } from '@quorate/ports';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readHead } from './object/head.ts';
-import { findMoment } from './restore/moment.ts';
+import { findMoment } from './restore/find-point.ts';
 import { FolderTarget } from './target/folder-target.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { compressionNow, SmallCluster } from './testdata/small-cluster.ts';

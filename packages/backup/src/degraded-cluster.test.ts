@@ -103,10 +103,10 @@ it('a restore does not fall back on the segments of a member that was replaced, 
 
 it('a reader is told that a point is unconfirmed, also on its next page', async () => {
   const { cluster, clock } = await started(undefined);
-  const place = { disk: new SimulatedDisk(), folder: '/restored', requireSpace() {} };
-  const moments = new PastMoments({ ...place, target: cluster.target, clusterId, compression: compressionNow, clock });
+  const scratch = { disk: new SimulatedDisk(), folder: '/restored', requireSpace() {} };
+  const points = new PastMoments({ ...scratch, target: cluster.target, clusterId, compression: compressionNow, clock });
   for (let page = 0; page < 2; page++) {
-    const reading = moments.read({ revision: 5 }, async ({ isUnconfirmed }) => ({ isUnconfirmed }));
+    const reading = points.read({ revision: 5 }, async ({ isUnconfirmed }) => ({ isUnconfirmed }));
     await clock.advance(1000);
     expect(await reading).toEqual({ isUnconfirmed: true });
   }

@@ -9,7 +9,7 @@ import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { clusterId, compressionNow } from './testdata/small-cluster.ts';
 import { shippingFromNow } from './writer/begin-shipping.ts';
 import { hasNextTimeline, listLatest } from './writer/latest-objects.ts';
-import { Marks } from './writer/marks.ts';
+import { TimeMarks } from './writer/time-marks.ts';
 
 const second = 1000;
 
@@ -152,10 +152,10 @@ it.each(['the leader', 'another member', 'a late member', 'a silent member'])(
     const milestones = empty.source.milestones();
     empty.requestAt = (index) => (index > 10 ? requestAt(index) : undefined);
     if (who !== 'the leader') {
-      const answerMs =
+      const responseMs =
         empty.clock.monotonicMs() + (who === 'another member' ? 0 : who === 'a late member' ? 8 : 999) * second;
       empty.restart({
-        othersMilestones: async () => [empty.clock.monotonicMs() >= answerMs ? milestones : undefined],
+        othersMilestones: async () => [empty.clock.monotonicMs() >= responseMs ? milestones : undefined],
       });
     }
     empty.start();
@@ -201,8 +201,8 @@ it('a listing during the storing of a segment keeps a rival that it has found', 
   const { source, target } = original;
   const format = { compression: compressionNow, random: new SeededRandom(1) };
   const memory = { value: {}, addStamp() {} };
-  const context = { source, target, clock, format, marks: new Marks(clock), memory, writer: '0000000b' };
-  const shipping = await shippingFromNow(context as never, { history: earlier, runMs: 0, tail: { rivals: [] } });
+  const context = { source, target, clock, format, marks: new TimeMarks(clock), memory, writer: '0000000b' };
+  const shipping = await shippingFromNow(context as never, { timeline: earlier, runMs: 0, tail: { rivals: [] } });
   target.onPut = () => 500;
   const shipped = shipping.ship(() => false);
   await clock.runTurns();

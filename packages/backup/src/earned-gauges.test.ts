@@ -30,7 +30,7 @@ describe('a wall clock', () => {
   });
 
   it.each(['a running writer', 'a starting writer'])(
-    'that jumps ahead under %s does not answer for the times it skips',
+    'that jumps ahead under %s offers no state for the times it skips',
     async (who) => {
       const cluster = await LoggedCluster.create();
       const { clock } = cluster;
@@ -96,7 +96,7 @@ describe('a wall clock', () => {
     await expect(cluster.restore({ atMs: downMs })).rejects.toMatchObject({ code: 'unreachable' });
   });
 
-  it('that is set back by a year still answers for an earlier time at which no writer ran', async () => {
+  it('that is set back by a year still gives the state of an earlier time at which no writer ran', async () => {
     const cluster = await LoggedCluster.create();
     const { clock } = cluster;
     const writer = cluster.start();

@@ -4,8 +4,8 @@ export { BackupError, type BackupErrorCode } from './backup-error.ts';
 export { type Compression, zstd } from './object/compression.ts';
 export { EncryptionKey } from './object/encryption-key.ts';
 export type { RestoreProgress } from './restore/fill-database.ts';
-export type { FoundMoment, UntimedChanges } from './restore/found-moment.ts';
-export { findMoment, type Moment } from './restore/moment.ts';
+export { findMoment, type PointQuery as Moment } from './restore/find-point.ts';
+export type { FoundPoint as FoundMoment, UntimedChanges } from './restore/found-point.ts';
 export { type OpenMoment, openMoment } from './restore/open-moment.ts';
 export { type Opening, PastMoments, type PastMomentsOptions, type ReadableMoment } from './restore/past-moments.ts';
 export { type RestoreBackupOptions, type RestoredBackup, restoreBackup } from './restore/restore-backup.ts';
@@ -19,7 +19,7 @@ export { BackupWriter, type BackupWriterOptions } from './writer/backup-writer.t
 
 export { type Catalog as ListedCatalog, type Check, readCatalogs } from './catalog/catalog.ts';
 export type { Catalog, Changes, Copy } from './catalog/earlier-shapes.ts';
-export type { ChangesRange, History } from './catalog/names.ts';
+export type { ChangesRange, Timeline as History } from './catalog/names.ts';
 export { reachableSpans, type Span, timeText } from './catalog/spans.ts';
 export { EntryBlocks, type EntryKind, entryKind } from './object/entry.ts';
 

@@ -10,6 +10,6 @@ export { isBefore, pointId } from './catalog/position.ts';
 export { currentTimelines, lastPointOf, spansOf, unreachable, type Window, windowsOf } from './catalog/spans.ts';
 export { readKeyFile } from './object/read-key-file.ts';
 export { type RecoveringCluster, RecoveryPlan } from './recover/recovery-plan.ts';
-export { currentClusters, storedWithinMs } from './restore/moment.ts';
+export { currentClusters, storedWithinMs } from './restore/find-point.ts';
 export { openPoint } from './restore/open-moment.ts';
 export { hostOf, rivalTimelines } from './restore/rivals.ts';

@@ -12,7 +12,7 @@ const second = 1000;
 
 /** Adds a timeline with a segment a second, and a base backup after every 100. Each object has one byte. */
 function fill(target: FaultyTarget, segments: number, cluster = clusterId) {
-  const [history, content] = [newTimeline(cluster, 1, 0, '0000000a'), Uint8Array.of(0)];
+  const [timeline, content] = [newTimeline(cluster, 1, 0, '0000000a'), Uint8Array.of(0)];
   for (let after = 1; after <= segments; after++) {
     const [start, end, ms] = [{ revision: after, step: 0 }, { revision: after + 1, step: 0 }, after * second];
     const times = { runMs: ms, fromMs: ms, mostMs: ms, toMs: ms, era: 0, authRevision: 0 };
@@ -26,16 +26,16 @@ function fill(target: FaultyTarget, segments: number, cluster = clusterId) {
       kind: 'exact',
       writer: '0000000a',
     } as const;
-    target.objects.set(segmentName(history, facts, 1), content);
+    target.objects.set(segmentName(timeline, facts, 1), content);
     if (after % 100 !== 1) continue;
     const folder = baseFolder(
-      history,
+      timeline,
       { position: start, runMs: ms, atMs: ms, keepMs: 0, authRevision: 0 },
       '0000000a',
     );
     target.objects.set(partName(folder, { number: 0, rawBytes: 0, sizeBytes: 1, isLast: true }), content);
   }
-  return history;
+  return timeline;
 }
 
 it('an outline holds only the segments of the last two base backups, and counts the others', async () => {
@@ -51,9 +51,9 @@ it('an outline holds only the segments of the last two base backups, and counts 
 
 it('an outline has the parts of each base backup, and knows an old one that a note declares damaged', async () => {
   const { target, clock } = await LoggedCluster.create();
-  const history = fill(target, 350);
+  const timeline = fill(target, 350);
   const [oldest = '', ...others] = target.named('/bases/');
-  target.objects.set(damageNoteName(history, oldest), new Uint8Array(0));
+  target.objects.set(damageNoteName(timeline, oldest), new Uint8Array(0));
   const [outline] = await readOutlines(target, clusterId, clock);
   expect(outline?.copies.flatMap(({ parts }) => parts)).toEqual(others);
   expect(outline?.damaged).toMatchObject([{ name: oldest, sizeBytes: 1 }]);

@@ -98,8 +98,8 @@ describe('a member whose data differs', () => {
     const point = error.message.split(' ').at(-1);
     expect(await right.restore({ point })).toMatchObject({ content: odd.content, isSuspect: true });
     const reading = { target: right.target, clusterId, clock, compression: compressionNow, requireSpace() {} };
-    const moments = new PastMoments({ ...reading, disk: new SimulatedDisk(), folder: '/past' });
-    await expect(moments.read({ point }, async () => {})).rejects.toThrow('some values may be wrong');
+    const points = new PastMoments({ ...reading, disk: new SimulatedDisk(), folder: '/past' });
+    await expect(points.read({ point }, async () => {})).rejects.toThrow('some values may be wrong');
     right.target.onPut = () => 0;
     await clock.advance(minute);
     expect(writers[0]?.status).toMatchObject({ missingMs: 0, restarts: 1 });
@@ -183,7 +183,7 @@ describe('a clone', () => {
     expect(await original.restore()).toMatchObject({ content: original.content, hasRivals: false });
   });
 
-  it('that has shared a timeline unnoticed, as with an earlier release, leaves both histories restorable', async () => {
+  it('that has shared a timeline unnoticed, as with an earlier release, leaves both branches restorable', async () => {
     const { original, clone, writer, write } = await cloned();
     const { target } = original;
     const list = target.list.bind(target);
@@ -306,13 +306,13 @@ describe('an earlier timeline', () => {
     await cluster.write(20);
     former.stop();
     const remembered = others === 'same' ? former.milestones : { ...former.milestones, 8: 1 };
-    let answer: typeof remembered | undefined;
+    let response: typeof remembered | undefined;
     cluster.forgetPast(40);
-    cluster.restart({ memberId: 'new', memberIds: () => undefined, othersMilestones: async () => [{}, answer] });
+    cluster.restart({ memberId: 'new', memberIds: () => undefined, othersMilestones: async () => [{}, response] });
     const writer = cluster.start({ memory: await memory() });
     await cluster.clock.advance(10 * second);
     expect(writer.status.problem).toContain('does not respond');
-    if (others !== 'silent') answer = remembered;
+    if (others !== 'silent') response = remembered;
     await cluster.clock.advance(2 * minute);
     expect(writer.status).toMatchObject({ rivalTimelines, problem: undefined });
     if (rivalTimelines === 0) expect((await cluster.restore()).content).toEqual(cluster.content);

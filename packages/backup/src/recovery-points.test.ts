@@ -219,7 +219,7 @@ describe('another cluster with the same id', () => {
       ...catalogs[0],
       history: { ...history, id: 'new' },
       changes: [],
-      copies: catalogs[0]?.copies.map((copy) => ({ ...copy, parts: [], runMs })),
+      copies: catalogs[0]?.copies.map((base) => ({ ...base, parts: [], runMs })),
     } as Catalog;
     const retention = {
       timelineId: 'new',
@@ -232,7 +232,7 @@ describe('another cluster with the same id', () => {
     expect(expired([own, ...catalogs], retention)).toMatchObject({ bases: [], names: [] });
   });
 
-  it('does not answer for a time that this one has not stored', async () => {
+  it('is not restored for a time that this one has not stored', async () => {
     const { one, other, writer } = await twins();
     await other.write(60);
     writer.stop();

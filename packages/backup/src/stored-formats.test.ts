@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
 import { isFormat1 } from './catalog/names.ts';
 import { EncryptionKey } from './object/encryption-key.ts';
-import type { Moment } from './restore/moment.ts';
+import type { PointQuery } from './restore/find-point.ts';
 import { restoreBackup } from './restore/restore-backup.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { compressionNow } from './testdata/small-cluster.ts';
@@ -31,7 +31,7 @@ describe.for(recordings)('a recorded backup of format $recording, $name', ({ rec
     );
     for (const [object, content] of Object.entries(objects)) target.objects.set(object, Buffer.from(content, 'base64'));
     clock.jumpWall(endMs - clock.wallMs());
-    const restore = async (moment: Moment) => {
+    const restore = async (moment: PointQuery) => {
       const disk = new SimulatedDisk();
       const options = { disk, target, key, compression: compressionNow, ...moment };
       const { revision, point, snapDirectory } = await restoreBackup(options);

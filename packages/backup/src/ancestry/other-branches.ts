@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { mainOf } from '@quorate/protocol';
 import { BackupError, DamagedObjectError, ignoreUnlessMissing } from '../backup-error.ts';
 import type { Catalog, Segment } from '../catalog/catalog.ts';
-import type { History } from '../catalog/names.ts';
+import type { Timeline } from '../catalog/names.ts';
 import { reportDamage, requestBase } from '../catalog/notes.ts';
 import { type Branches, newestBranchesOf } from '../catalog/plan.ts';
 import { isBefore, laterOf, type Position } from '../catalog/position.ts';
@@ -12,7 +12,7 @@ import { entryKind, readEntries, readNumber } from '../object/entry.ts';
 import { contradict, type Reading, SegmentReader } from '../object/segment.ts';
 import { readSegmentEnd, type SegmentEnd } from './own-timeline.ts';
 
-/** The last segment of a writer that may have stored another history. `end` is undefined if it cannot be read. */
+/** The last segment of a writer that may belong to another cluster. `end` is undefined if it cannot be read. */
 interface OtherBranch {
   readonly segment: Segment;
   readonly end: SegmentEnd | undefined;
@@ -60,16 +60,16 @@ export async function readOtherBranches(
 
 /** Whether a branch has other changes than a segment, or another last entry of the log or record. */
 async function differs(
-  { history, segment, lastRecord, summary }: SegmentEnd,
+  { timeline, segment, lastRecord, summary }: SegmentEnd,
   branch: readonly Segment[],
   reading: Reading,
 ): Promise<boolean> {
   const revision = lastRecord === undefined ? 0 : mainOf(lastRecord.key);
   const withRecord = branch.find(({ after, to }) => after < revision && revision <= to);
   const withEnd = branch.find(({ end }) => !isBefore(end, segment.end));
-  const reader = new SegmentReader(reading, history);
+  const reader = new SegmentReader(reading, timeline);
   if (withEnd && contradict(summary?.stamp, (await reader.open(withEnd)).summary?.stamp)) return true;
-  if (await haveOtherChanges(history, segment, branch, segment.end, reading)) return true;
+  if (await haveOtherChanges(timeline, segment, branch, segment.end, reading)) return true;
   if (lastRecord === undefined || withRecord === undefined) return false;
   for await (const block of (await reader.open(withRecord)).blocks) {
     for (const { kind, key, value } of readEntries(block)) {
@@ -83,7 +83,7 @@ async function differs(
 
 /** Whether a segment and a branch differ up to a position, as far as both have every change. */
 export async function haveOtherChanges(
-  history: History,
+  timeline: Timeline,
   segment: Segment,
   branch: readonly Segment[],
   limit: Position,
@@ -95,7 +95,7 @@ export async function haveOtherChanges(
   if (first === undefined || last === undefined || kinds.includes('polled')) return false;
   const from = laterOf(segment.start, first.start);
   const to = [segment.end, last.end].reduce((a, b) => (isBefore(a, b) ? a : b), limit);
-  const reader = new SegmentReader({ target, format }, history);
+  const reader = new SegmentReader({ target, format }, timeline);
   const one = await hashOfChanges([segment], from, to, reader);
   const other = await hashOfChanges(overlapping, from, to, reader);
   return one.records !== other.records || (!kinds.includes('gap') && one.state !== other.state);

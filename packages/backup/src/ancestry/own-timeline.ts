@@ -1,7 +1,7 @@
 import { mainOf } from '@quorate/protocol';
 import { DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, newestKnown, type Segment } from '../catalog/catalog.ts';
-import { type History, isFormat1 } from '../catalog/names.ts';
+import { isFormat1, type Timeline } from '../catalog/names.ts';
 import { comparePositions, isBefore } from '../catalog/position.ts';
 import { UnencryptedError } from '../object/encoding.ts';
 import { type BackupEntry, lastRecordIn } from '../object/entry.ts';
@@ -15,7 +15,7 @@ const segmentsMax = 8;
 
 /** What a segment says about the cluster that has stored it. */
 export interface SegmentEnd {
-  readonly history: History;
+  readonly timeline: Timeline;
   readonly segment: Segment;
   /** Undefined in format 1. */
   readonly summary: Summary | undefined;
@@ -80,11 +80,11 @@ export async function readEnd(catalog: Catalog, options: Reading): Promise<Timel
   return undefined;
 }
 
-export async function readSegmentEnd(history: History, segment: Segment, reading: Reading): Promise<SegmentEnd> {
-  const { summary, blocks } = await new SegmentReader(reading, history).open(segment);
+export async function readSegmentEnd(timeline: Timeline, segment: Segment, reading: Reading): Promise<SegmentEnd> {
+  const { summary, blocks } = await new SegmentReader(reading, timeline).open(segment);
   let lastRecord: BackupEntry | undefined;
   for await (const block of blocks) lastRecord = lastRecordIn([block]) ?? lastRecord;
-  return { history, segment, summary, lastRecord };
+  return { timeline, segment, summary, lastRecord };
 }
 
 /** Whether a source may add to a segment's timeline: not while a silent member may know that it is of other data. */
@@ -129,12 +129,12 @@ export async function compareMilestones(
   return { agree, isPending: agree === undefined && responses.includes(undefined), blankIds };
 }
 
-async function relationNow(own: Member, { history, segment, summary, lastRecord }: SegmentEnd): Promise<Relation> {
+async function relationNow(own: Member, { timeline, segment, summary, lastRecord }: SegmentEnd): Promise<Relation> {
   const { source } = own;
   const view = await source.open();
   try {
     // The steps of a polled cluster and those of a log cannot be compared.
-    const hasSameSteps = isFormat1(history) || (view.step === undefined) === (segment.kind === 'polled');
+    const hasSameSteps = isFormat1(timeline) || (view.step === undefined) === (segment.kind === 'polled');
     const isInLog = summary?.stamp && source.hasApplied?.(summary.stamp);
     const step = (hasSameSteps ? view.step : undefined) ?? segment.end.step;
     if (isInLog === false) return 'foreign';

@@ -5,13 +5,13 @@ import {
   type BaseFacts,
   type ChangesRange,
   damageNoteName,
-  type History,
   isFormat1,
   numberOf,
   type ParsedName,
   parseName,
   type SegmentFacts,
   suspectNoteName,
+  type Timeline,
   tagDigits,
   unconfirmedNoteName,
   writerOfBase,
@@ -44,10 +44,11 @@ export interface FoldedSegments {
 
 /** The backups in one timeline. */
 export interface Catalog {
-  readonly history: History;
-  /** Oldest first. */
+  /** The timeline. This field and the next two keep their released names. */
+  readonly history: Timeline;
+  /** The base backups, oldest first. */
   readonly copies: readonly BaseBackup[];
-  /** In the order of their first revisions. They may overlap. */
+  /** The segments, in the order of their first revisions. They may overlap. */
   readonly changes: readonly Segment[];
   /** Oldest first. */
   readonly checks: readonly Check[];
@@ -115,8 +116,8 @@ export async function readCatalogsWith(
     for (const object of page) {
       const name = parseName(object.name);
       if (name === undefined) continue;
-      const id = `${name.history.clusterId}/${name.history.id}`;
-      const builder = collected.get(id) ?? new CatalogBuilder(name.history, options);
+      const id = `${name.timeline.clusterId}/${name.timeline.id}`;
+      const builder = collected.get(id) ?? new CatalogBuilder(name.timeline, options);
       collected.set(id, builder);
       if (name.is === 'segment' && builder.hasNewDamageNotes) await builder.applyDamageNotes(afterNames);
       builder.add(name, object);
@@ -138,7 +139,7 @@ export function newestKnown({ history, changes, copies, damaged }: Catalog): Omi
     if (itsRunMs >= runMs) [runMs, atMs] = [itsRunMs, itsMs];
   };
   for (const segment of changes) note(segment.end, segment.runMs, segment.toMs);
-  for (const copy of copies) note(copy.position, copy.runMs, copy.atMs);
+  for (const base of copies) note(base.position, base.runMs, base.atMs);
   for (const object of damaged) note(object.end, object.runMs, object.atMs);
   return { end, runMs, atMs };
 }
@@ -192,7 +193,7 @@ export function firstIndex(count: number, holds: (index: number) => boolean): nu
 /** Sorts the objects of one timeline. */
 class CatalogBuilder {
   hasNewDamageNotes = false;
-  readonly #history: History;
+  readonly #timeline: Timeline;
   readonly #options: ListingOptions;
   readonly #segments: Segment[] = [];
   readonly #truncated = new Set<string>();
@@ -205,8 +206,8 @@ class CatalogBuilder {
   /** The newest segment so far. It is never folded, because it shows the next writer whose timeline this is. */
   #newest: Segment | undefined;
 
-  constructor(history: History, options: ListingOptions) {
-    this.#history = history;
+  constructor(timeline: Timeline, options: ListingOptions) {
+    this.#timeline = timeline;
     this.#options = options;
   }
 
@@ -237,17 +238,17 @@ class CatalogBuilder {
       if (this.#isIntact(name)) changes.push(segment);
       else damaged.push({ name, sizeBytes, atMs: toMs, runMs, end });
     }
-    const { copies } = this.#bases;
+    const bases = this.#bases.complete;
     const unconfirmed = [...this.#notes].filter((name) => name.includes('/unconfirmed-'));
-    for (const base of unconfirmed.length > 0 ? copies : []) {
-      const note = unconfirmedNoteName(this.#history, base.runMs, writerOfBase(base));
+    for (const base of unconfirmed.length > 0 ? bases : []) {
+      const note = unconfirmedNoteName(this.#timeline, base.runMs, writerOfBase(base));
       const later = unconfirmed.find((name) => name.startsWith(note));
       if (this.#notes.has(note)) Object.assign(base, { isUnconfirmed: true });
       else if (later) Object.assign(base, { confirmedFrom: Number(later.slice(note.length)) });
     }
     return {
-      history: this.#history,
-      copies,
+      history: this.#timeline,
+      copies: bases,
       changes: changes.sort((a, b) => comparePositions(a.start, b.start) || a.runMs - b.runMs),
       checks: this.#checks.sort((a, b) => a.atMs - b.atMs),
       unfinished,
@@ -258,7 +259,7 @@ class CatalogBuilder {
   }
 
   #addSegment(added: Segment): void {
-    if (!this.#options.isOutline || isFormat1(this.#history) || !this.#isIntact(added.name)) {
+    if (!this.#options.isOutline || isFormat1(this.#timeline) || !this.#isIntact(added.name)) {
       this.#segments.push(added);
       return;
     }
@@ -267,7 +268,7 @@ class CatalogBuilder {
     const segment = isNewest ? newest : added;
     if (isNewest) this.#newest = added;
     if (segment === undefined) return;
-    this.#folded ??= this.#bases.copies
+    this.#folded ??= this.#bases.complete
       .filter(({ position }) => !isBefore(this.#options.needed ?? position, position))
       .slice(0, -1)
       .map((base) => ({ base, count: 0, sizeBytes: 0, writers: new Set() }));
@@ -284,6 +285,6 @@ class CatalogBuilder {
 
   #isIntact(name: string): boolean {
     if (this.#truncated.has(name) || this.#options.damaged?.has(name)) return false;
-    return !this.#hasDamageNotes || !this.#notes.has(damageNoteName(this.#history, name));
+    return !this.#hasDamageNotes || !this.#notes.has(damageNoteName(this.#timeline, name));
   }
 }

@@ -10,10 +10,10 @@ export interface Changes extends ChangesRange, Partial<Omit<SegmentFacts, keyof 
   readonly sizeBytes: number;
 }
 
-type CopyField = 'parts' | 'revision' | 'atMs' | 'sizeBytes';
+type ReleasedField = 'parts' | 'revision' | 'atMs' | 'sizeBytes';
 
 /** A base backup: a copy of the whole database, of which all parts are there. */
-export interface Copy extends Pick<BaseBackup, CopyField>, Partial<Omit<BaseBackup, CopyField>> {}
+export interface Copy extends Pick<BaseBackup, ReleasedField>, Partial<Omit<BaseBackup, ReleasedField>> {}
 
 /** The backups in one timeline. `readCatalogs` returns them with every field, as `ListedCatalog`. */
 export interface Catalog
@@ -32,7 +32,7 @@ export function completed({ copies, changes }: Catalog): Pick<listed.Catalog, 'c
   // A listing may have millions of segments, which need no copy.
   const isListed = (segment: Changes): segment is listed.Segment => segment.start !== undefined;
   return {
-    copies: copies.map((copy) => ({ ...baseFactsOfFormat1(copy.revision, copy.atMs), rawBytes: 0, ...copy })),
+    copies: copies.map((base) => ({ ...baseFactsOfFormat1(base.revision, base.atMs), rawBytes: 0, ...base })),
     changes: changes.map((each) => (isListed(each) ? each : { ...segmentFactsOfFormat1(each, ''), ...each })),
   };
 }

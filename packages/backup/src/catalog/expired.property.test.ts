@@ -11,7 +11,7 @@ const cases = process.env.QUORATE_CASES === 'many' ? 20_000 : 300;
 
 /** A timeline of up to ten hours, with a segment for each, and base backups at its start and at random hours. */
 function randomCatalog(number: number, random: SeededRandom): Catalog {
-  const [changes, copies]: [Segment[], BaseBackup[]] = [[], []];
+  const [changes, bases]: [Segment[], BaseBackup[]] = [[], []];
   for (let hour = 0, hours = 1 + random.below(10); hour < hours; hour++) {
     const [start, end] = [hour + 1, hour + 2].map((revision) => ({ revision, step: revision }));
     const runMs = (10 * number + hour) * hourMs;
@@ -20,11 +20,10 @@ function randomCatalog(number: number, random: SeededRandom): Catalog {
     const segment = { ...common, name: `${number}/${hour}`, start, end, toMs: runMs, writer };
     const base = { ...common, parts: [`${number}/${hour}-${writer}/0`], position: start, atMs: runMs, keepMs: 0 };
     changes.push(segment as Segment);
-    if (hour === 0 || random.oneIn(3))
-      copies.push({ ...base, isUnconfirmed: random.oneIn(3) } as unknown as BaseBackup);
+    if (hour === 0 || random.oneIn(3)) bases.push({ ...base, isUnconfirmed: random.oneIn(3) } as unknown as BaseBackup);
   }
-  const history = newTimeline('0'.repeat(16), number, 10 * number * hourMs, '0'.repeat(8));
-  return { history, copies, changes, checks: [], unfinished: [], damaged: [], notes: [] };
+  const timeline = newTimeline('0'.repeat(16), number, 10 * number * hourMs, '0'.repeat(8));
+  return { history: timeline, copies: bases, changes, checks: [], unfinished: [], damaged: [], notes: [] };
 }
 
 it('expiry keeps the newest recovery point of the cluster and of each rival, whatever the limits are', () => {

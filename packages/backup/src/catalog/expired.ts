@@ -5,10 +5,10 @@ import type { BaseBackup } from './listed-bases.ts';
 import {
   damageNoteName,
   folderOf,
-  type History,
   headName,
   isFormat1,
   parseName,
+  type Timeline,
   unconfirmedNoteName,
   writerOfBase,
 } from './names.ts';
@@ -42,7 +42,7 @@ export interface Expired {
   /** The names of the other objects. */
   readonly names: readonly string[];
   /** In outlines: the segments before a base backup go too, except the timeline's last one. */
-  readonly folded: readonly { history: History; base: BaseBackup; keptName: string | undefined }[];
+  readonly folded: readonly { timeline: Timeline; base: BaseBackup; keptName: string | undefined }[];
   /** Whether some are younger than `keepMs`, and go because of the size limit. */
   readonly isShortened: boolean;
 }
@@ -79,7 +79,7 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
     };
     const keepMs = Math.max(retention.keepMs, catalog === own ? 0 : (catalog.copies.at(-1)?.keepMs ?? 0));
     // Only the size limit removes a confirmed base backup in favour of an unconfirmed one.
-    const old = undisputedBases(catalog).filter((copy) => isOlder(keepMs, copy));
+    const old = undisputedBases(catalog).filter((base) => isOlder(keepMs, base));
     const base = old.findLast(isConfirmed) ?? old.at(-1);
     const hasEnded = catalog !== own && isOlder(silentMsMin, newest);
     if (hasEnded) ended.unshift(catalog);
@@ -100,20 +100,20 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
     remove(items);
   };
   for (const catalog of limited) {
-    const copies = undisputedBases(catalog);
-    const older = (index: number) => before(copies[index] as BaseBackup, catalog);
-    if (excessBytes > 0 && copies.length > 0) {
-      evict(older(firstIndex(copies.length - 1, (index) => remainingBytes(older(index)) >= excessBytes)));
+    const undisputed = undisputedBases(catalog);
+    const older = (index: number) => before(undisputed[index] as BaseBackup, catalog);
+    if (excessBytes > 0 && undisputed.length > 0) {
+      evict(older(firstIndex(undisputed.length - 1, (index) => remainingBytes(older(index)) >= excessBytes)));
     }
     if (excessBytes > 0 && isReplaced(catalog)) evict(everythingIn(catalog));
-    // What must stay of a rival does not cost the cluster its own history.
+    // What must stay of a rival does not cost the cluster its own recovery points.
     if (catalog !== own && isRival(catalog)) excessBytes -= remainingBytes(everythingIn(catalog));
   }
   const folded = catalogs.flatMap(({ history, changes, folded = [] }) => {
     const base = folded.findLast((each) => removed.has(each))?.base;
-    return base === undefined ? [] : [{ history, base, keptName: changes.at(-1)?.name }];
+    return base === undefined ? [] : [{ timeline: history, base, keptName: changes.at(-1)?.name }];
   });
-  const bases = catalogs.flatMap(({ copies }) => copies.filter((copy) => removed.has(copy)));
+  const bases = catalogs.flatMap(({ copies }) => copies.filter((base) => removed.has(base)));
   const kept = catalogs.filter((each) => each === own || isRival(each)).flatMap(({ copies }) => copies.slice(-1));
   assert(!kept.some((base) => removed.has(base)), 'safe expiry: the cluster and its rivals keep a base backup');
   const names = [...removed].filter((key) => typeof key === 'string');
@@ -135,8 +135,8 @@ export async function removeExpired(target: BackupTarget, { bases, names, folded
   // The last part first, so that what remains of an interrupted removal is unfinished and not damaged.
   for (const { parts } of bases) await target.remove(parts.toReversed());
   if (names.length > 0) await target.remove(names);
-  for (const { history, base, keptName } of folded) {
-    for await (const page of pagesOf(target, `${folderOf(history)}/segments/`)) {
+  for (const { timeline, base, keptName } of folded) {
+    for await (const page of pagesOf(target, `${folderOf(timeline)}/segments/`)) {
       const old = page.filter(({ name }) => {
         const parsed = parseName(name);
         return parsed?.is === 'segment' && precedes(parsed.facts, base) && name !== keptName;
@@ -170,8 +170,8 @@ function before(base: BaseBackup, { copies, changes, damaged, folded = [] }: Cat
 }
 
 function everythingIn(catalog: Catalog): readonly Item[] {
-  const { history, copies, changes, checks, unfinished, damaged, notes, folded = [] } = catalog;
-  const others = [...checks.map(({ name }) => name), ...notes, ...(isFormat1(history) ? [] : [headName(history)])];
+  const { history: timeline, copies, changes, checks, unfinished, damaged, notes, folded = [] } = catalog;
+  const others = [...checks.map(({ name }) => name), ...notes, ...(isFormat1(timeline) ? [] : [headName(timeline)])];
   const empty = others.map((name) => ({ name, sizeBytes: 0 }));
   return [...copies, ...changes, ...folded, ...unfinished, ...damaged, ...empty];
 }
@@ -188,10 +188,10 @@ function merged({ changes }: Catalog, { ownSegments }: Retention): readonly Segm
 }
 
 /** Notes about damaged objects and unconfirmed base backups that are gone. */
-function staleNotes({ history, notes, damaged, copies }: Catalog): readonly StoredObject[] {
-  const needed = new Set(damaged.map(({ name }) => damageNoteName(history, name)));
+function staleNotes({ history: timeline, notes, damaged, copies }: Catalog): readonly StoredObject[] {
+  const needed = new Set(damaged.map(({ name }) => damageNoteName(timeline, name)));
   // Such a note is stored before its base backup, which may arrive after a later one.
-  const oldest = unconfirmedNoteName(history, Math.max(0, (copies[0]?.runMs ?? 0) - futureMsMax));
+  const oldest = unconfirmedNoteName(timeline, Math.max(0, (copies[0]?.runMs ?? 0) - futureMsMax));
   const isStale = (name: string) =>
     name.includes('/unconfirmed-') ? name < oldest : name.includes('/damaged-') && !needed.has(name);
   return notes.filter(isStale).map((name) => ({ name, sizeBytes: 0 }));

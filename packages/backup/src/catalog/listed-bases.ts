@@ -48,7 +48,7 @@ export class ListedBases {
   }
 
   /** Oldest first. */
-  get copies(): BaseBackup[] {
+  get complete(): BaseBackup[] {
     return [...this.#whole].sort((a, b) => comparePositions(a.position, b.position) || a.runMs - b.runMs);
   }
 
@@ -68,16 +68,16 @@ export class ListedBases {
     const isComplete = parts.find(({ isLast }) => isLast)?.number === parts.length - 1;
     if (!isComplete || !parts.every(({ object }) => this.#isIntact(object.name))) return;
     this.#open.delete(part.folder);
-    this.#whole.add(copyOf(part.facts, parts));
+    this.#whole.add(baseOf(part.facts, parts));
   }
 
   /** Sorts out those that notes have declared damaged since. Calls `afterNames` with the number of names hashed. */
   async checkAgain(afterNames: (count: number) => Promise<void>): Promise<void> {
-    for (const copy of this.#whole) {
-      const { parts, sizeBytes } = copy;
+    for (const base of this.#whole) {
+      const { parts, sizeBytes } = base;
       if (!parts.every(this.#isIntact)) {
-        this.#whole.delete(copy);
-        for (const name of parts) this.#damaged.push(unusable({ name, sizeBytes: sizeBytes / parts.length }, copy));
+        this.#whole.delete(base);
+        for (const name of parts) this.#damaged.push(unusable({ name, sizeBytes: sizeBytes / parts.length }, base));
       }
       await afterNames(parts.length);
     }
@@ -88,7 +88,7 @@ function unusable(object: StoredObject, { atMs, runMs, position }: BaseFacts): U
   return { ...object, atMs, runMs, end: position };
 }
 
-function copyOf(facts: BaseFacts, parts: readonly Part[]): BaseBackup {
+function baseOf(facts: BaseFacts, parts: readonly Part[]): BaseBackup {
   const names = parts.map(({ object }) => object.name).sort();
   const folderLength = (names[0] ?? '').lastIndexOf('/') + 1;
   const packed = [names[0]?.slice(0, folderLength), ...names.map((name) => name.slice(folderLength))].join(' ');
@@ -98,9 +98,9 @@ function copyOf(facts: BaseFacts, parts: readonly Part[]): BaseBackup {
 }
 
 /** The folder and the names in it are one string, which takes 25 bytes for each part. */
-function withParts(copy: Omit<BaseBackup, 'parts'>, packed: string): BaseBackup {
+function withParts(base: Omit<BaseBackup, 'parts'>, packed: string): BaseBackup {
   return {
-    ...copy,
+    ...base,
     get parts() {
       const [folder, ...names] = packed.split(' ');
       return names.map((name) => `${folder}${name}`);

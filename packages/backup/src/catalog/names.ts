@@ -40,8 +40,8 @@ const segmentPattern = /^(\d+(?:-\d+){11})-(exact|gap|polled)-([\da-f]{8})$/;
 const basePattern = /^((\d+(?:-\d+){5})-[\da-f]{8})\/(\d{6})-(\d+)-(\d+)(\.last)?$/;
 const checkPattern = /^(\d{19})-(\d{13})$/;
 const notePattern = /^(damaged|base|default|chosen|suspect|unconfirmed)-[\da-f]+$/;
-const changesPattern = /^(\d{19}-\d{19}-\d{13}-\d{13})-([\da-f]{8})$/;
-const copyPattern = /^((\d{19}-\d{13})-[\da-f]{8})\/(\d{6})(\.last)?$/;
+const format1SegmentPattern = /^(\d{19}-\d{19}-\d{13}-\d{13})-([\da-f]{8})$/;
+const format1BasePattern = /^((\d{19}-\d{13})-[\da-f]{8})\/(\d{6})(\.last)?$/;
 
 const revisionDigits = 19;
 const timeDigits = 13;
@@ -49,7 +49,7 @@ const numberDigits = 6;
 export const tagDigits = 3;
 
 /** A timeline: the changes of one cluster. A restored cluster begins another one, even if it has the same id. */
-export interface History {
+export interface Timeline {
   readonly clusterId: string;
   /** The name of its folder within the cluster's. */
   readonly id: string;
@@ -98,7 +98,7 @@ export interface BaseFacts {
   readonly authRevision: number;
 }
 
-export type ParsedName = { readonly history: History } & (
+export type ParsedName = { readonly timeline: Timeline } & (
   | { readonly is: 'segment'; readonly facts: SegmentFacts; readonly sizeBytes: number | undefined }
   | ({ readonly is: 'part'; readonly folder: string; readonly facts: BaseFacts } & PartFacts)
   | { readonly is: 'check'; readonly revision: number; readonly atMs: number }
@@ -114,79 +114,79 @@ export interface PartFacts {
 }
 
 /** Orders the timelines of a cluster; 0 in format 1. */
-export function numberOf({ id }: History): number {
+export function numberOf({ id }: Timeline): number {
   return id.charAt(numberDigits) === '-' ? Number(id.slice(0, numberDigits)) : 0;
 }
 
-export function isFormat1(history: History): boolean {
-  return numberOf(history) === 0;
+export function isFormat1(timeline: Timeline): boolean {
+  return numberOf(timeline) === 0;
 }
 
 /** What recovery points and messages call a timeline. */
-export function shortIdOf({ id }: History): string {
+export function shortIdOf({ id }: Timeline): string {
   return id.slice(-8);
 }
 
-export function newTimeline(clusterId: string, number: number, begunMs: number, random: string): History {
+export function newTimeline(clusterId: string, number: number, begunMs: number, random: string): Timeline {
   return { clusterId, id: `${digits(number, numberDigits)}-${digits(begunMs, timeDigits)}-${random}`, begunMs };
 }
 
 /** What all names in the timeline begin with that a writer would start after this one. */
-export function nextTimelinePrefix(history: History): string {
-  return `${history.clusterId}/${digits(numberOf(history) + 1, numberDigits)}-`;
+export function nextTimelinePrefix(timeline: Timeline): string {
+  return `${timeline.clusterId}/${digits(numberOf(timeline) + 1, numberDigits)}-`;
 }
 
-export function segmentName(history: History, facts: SegmentFacts, sizeBytes: number): string {
+export function segmentName(timeline: Timeline, facts: SegmentFacts, sizeBytes: number): string {
   const { start, end, runMs, fromMs, mostMs, toMs, era, authRevision, rawBytes, kind, writer } = facts;
   const times = [runMs, fromMs, mostMs, toMs, era];
   const numbers = [start.step, end.revision, end.step, ...times, authRevision, rawBytes, sizeBytes];
   const fields = [digits(start.revision, revisionDigits), ...numbers.map(Math.trunc), kind, writer];
-  return `${folderOf(history)}/segments/${fields.join('-')}`;
+  return `${folderOf(timeline)}/segments/${fields.join('-')}`;
 }
 
-export function baseFolder(history: History, facts: BaseFacts, random: string): string {
+export function baseFolder(timeline: Timeline, facts: BaseFacts, random: string): string {
   const { position, runMs, atMs, keepMs, authRevision } = facts;
   const numbers = [position.step, runMs, atMs, Math.min(keepMs, Number.MAX_SAFE_INTEGER), authRevision].map(Math.trunc);
-  return `${folderOf(history)}/bases/${[digits(position.revision, revisionDigits), ...numbers, random].join('-')}`;
+  return `${folderOf(timeline)}/bases/${[digits(position.revision, revisionDigits), ...numbers, random].join('-')}`;
 }
 
 /** Sorts directly before the names of the segments or base backups that begin at a revision. */
-export function firstNameAt(history: History, folder: 'segments' | 'bases', revision: number): string {
-  return `${folderOf(history)}/${folder}/${digits(revision, revisionDigits)}`;
+export function firstNameAt(timeline: Timeline, folder: 'segments' | 'bases', revision: number): string {
+  return `${folderOf(timeline)}/${folder}/${digits(revision, revisionDigits)}`;
 }
 
 export function partName(folder: string, { number, rawBytes, sizeBytes, isLast }: PartFacts): string {
   return `${folder}/${digits(number, numberDigits)}-${rawBytes}-${sizeBytes}${isLast ? '.last' : ''}`;
 }
 
-export function checkName(history: History, revision: number, atMs: number): string {
-  return `${folderOf(history)}/verified/${digits(revision, revisionDigits)}-${digits(atMs, timeDigits)}`;
+export function checkName(timeline: Timeline, revision: number, atMs: number): string {
+  return `${folderOf(timeline)}/verified/${digits(revision, revisionDigits)}-${digits(atMs, timeDigits)}`;
 }
 
-export function notesPrefix(history: History): string {
-  return `${folderOf(history)}/notes/`;
+export function notesPrefix(timeline: Timeline): string {
+  return `${folderOf(timeline)}/notes/`;
 }
 
-export function damageNoteName(history: History, objectName: string): string {
-  return `${notesPrefix(history)}damaged-${createHash('sha256').update(objectName).digest('hex').slice(0, 32)}`;
+export function damageNoteName(timeline: Timeline, objectName: string): string {
+  return `${notesPrefix(timeline)}damaged-${createHash('sha256').update(objectName).digest('hex').slice(0, 32)}`;
 }
 
-export function requestPrefix(history: History, kind: 'base' | 'default'): string {
-  return `${notesPrefix(history)}${kind}-`;
+export function requestPrefix(timeline: Timeline, kind: 'base' | 'default'): string {
+  return `${notesPrefix(timeline)}${kind}-`;
 }
 
-export function chosenNoteName(asked: History, begun: History): string {
+export function chosenNoteName(asked: Timeline, begun: Timeline): string {
   return `${notesPrefix(asked)}chosen-${shortIdOf(begun)}`;
 }
 
 /** Without a tag, the prefix of all such notes. */
-export function suspectNoteName(history: History, tag = ''): string {
-  return `${notesPrefix(history)}suspect-${tag}`;
+export function suspectNoteName(timeline: Timeline, tag = ''): string {
+  return `${notesPrefix(timeline)}suspect-${tag}`;
 }
 
 /** Such names sort by their time. */
-export function unconfirmedNoteName(history: History, runMs: number, writer = ''): string {
-  return `${notesPrefix(history)}unconfirmed-${digits(runMs, timeDigits)}${writer}`;
+export function unconfirmedNoteName(timeline: Timeline, runMs: number, writer = ''): string {
+  return `${notesPrefix(timeline)}unconfirmed-${digits(runMs, timeDigits)}${writer}`;
 }
 
 /** What the ids of a member's writers begin with. */
@@ -202,7 +202,7 @@ export function headsPrefix(clusterId: string): string {
   return `${clusterId}.heads/`;
 }
 
-export function headName({ clusterId, id }: History): string {
+export function headName({ clusterId, id }: Timeline): string {
   return `${headsPrefix(clusterId)}${id}`;
 }
 
@@ -210,18 +210,18 @@ export function headName({ clusterId, id }: History): string {
 export function parseName(name: string): ParsedName | undefined {
   const [, clusterId, id = '', number, begunMs, folder, rest = ''] = namePattern.exec(name) ?? [];
   if (clusterId === undefined) return undefined;
-  const history = { clusterId, id, begunMs: Number(begunMs) };
-  if (folder === 'notes') return notePattern.test(rest) ? { is: 'note', history } : undefined;
+  const timeline = { clusterId, id, begunMs: Number(begunMs) };
+  if (folder === 'notes') return notePattern.test(rest) ? { is: 'note', timeline } : undefined;
   if (folder === 'verified') {
     const [, revision, atMs] = checkPattern.exec(rest) ?? [];
-    return atMs === undefined ? undefined : { is: 'check', history, revision: Number(revision), atMs: Number(atMs) };
+    return atMs === undefined ? undefined : { is: 'check', timeline, revision: Number(revision), atMs: Number(atMs) };
   }
-  if (number === undefined) return parseFormat1(history, folder, rest);
-  if (folder === 'segments') return parseSegment(history, rest);
-  return folder === 'bases' ? parsePart(history, rest) : undefined;
+  if (number === undefined) return parseFormat1(timeline, folder, rest);
+  if (folder === 'segments') return parseSegment(timeline, rest);
+  return folder === 'bases' ? parsePart(timeline, rest) : undefined;
 }
 
-function parseSegment(history: History, text: string): ParsedName | undefined {
+function parseSegment(timeline: Timeline, text: string): ParsedName | undefined {
   const [, numbers, kindText, writer = ''] = segmentPattern.exec(text) ?? [];
   if (numbers === undefined) return undefined;
   const [after = 0, afterStep = 0, to = 0, toStep = 0, runMs = 0, fromMs = 0, ...others] = numbersIn(numbers);
@@ -230,16 +230,16 @@ function parseSegment(history: History, text: string): ParsedName | undefined {
   const end = { revision: to, step: toStep };
   const kind = kindText as SegmentFacts['kind'];
   const facts = { after, to, start, end, runMs, fromMs, mostMs, toMs, era, authRevision, rawBytes, kind, writer };
-  return { is: 'segment', history, facts, sizeBytes };
+  return { is: 'segment', timeline, facts, sizeBytes };
 }
 
-function parsePart(history: History, text: string): ParsedName | undefined {
+function parsePart(timeline: Timeline, text: string): ParsedName | undefined {
   const [, folder, numbers = '', number, rawBytes, sizeBytes, last] = basePattern.exec(text) ?? [];
   if (folder === undefined) return undefined;
   const [revision = 0, step = 0, runMs = 0, atMs = 0, keepMs = 0, authRevision = 0] = numbersIn(numbers);
   const facts = { position: { revision, step }, runMs, atMs, keepMs, authRevision };
   const sizes = { rawBytes: Number(rawBytes), sizeBytes: Number(sizeBytes) };
-  return { is: 'part', history, folder, facts, number: Number(number), ...sizes, isLast: last !== undefined };
+  return { is: 'part', timeline, folder, facts, number: Number(number), ...sizes, isLast: last !== undefined };
 }
 
 /** Format 1 has only the wall clock, which stands in for `runMs`. */
@@ -253,19 +253,19 @@ export function baseFactsOfFormat1(revision: number, atMs: number): BaseFacts {
   return { position: { revision, step: 0 }, runMs: atMs, atMs, keepMs: 0, authRevision: 0 };
 }
 
-function parseFormat1(history: History, folder: string | undefined, text: string): ParsedName | undefined {
-  const [, range, writer = ''] = (folder === 'changes' && changesPattern.exec(text)) || [];
+function parseFormat1(timeline: Timeline, folder: string | undefined, text: string): ParsedName | undefined {
+  const [, range, writer = ''] = (folder === 'changes' && format1SegmentPattern.exec(text)) || [];
   if (range !== undefined) {
     const [after = 0, to = 0, fromMs = 0, toMs = 0] = numbersIn(range);
     const facts = segmentFactsOfFormat1({ after, to, fromMs, toMs }, writer);
-    return { is: 'segment', history, facts, sizeBytes: undefined };
+    return { is: 'segment', timeline, facts, sizeBytes: undefined };
   }
-  const [, copy, numbers = '', number, last] = (folder === 'copies' && copyPattern.exec(text)) || [];
-  if (copy === undefined) return undefined;
+  const [, base, numbers = '', number, last] = (folder === 'copies' && format1BasePattern.exec(text)) || [];
+  if (base === undefined) return undefined;
   const [revision = 0, atMs = 0] = numbersIn(numbers);
   const facts = baseFactsOfFormat1(revision, atMs);
   const part = { number: Number(number), rawBytes: 0, sizeBytes: undefined, isLast: last !== undefined };
-  return { is: 'part', history, folder: copy, facts, ...part };
+  return { is: 'part', timeline, folder: base, facts, ...part };
 }
 
 /** Reads digits and hyphens without making strings, because a listing may have millions of names. */
@@ -280,7 +280,7 @@ function numbersIn(text: string): number[] {
   return numbers;
 }
 
-export function folderOf({ clusterId, id }: History): string {
+export function folderOf({ clusterId, id }: Timeline): string {
   return `${clusterId}/${id}`;
 }
 

@@ -1,7 +1,7 @@
 import type { Catalog as AnyCatalog } from '../catalog/earlier-shapes.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import type { Catalog, Check } from './catalog.ts';
-import { checkName, damageNoteName, type History, requestPrefix } from './names.ts';
+import { checkName, damageNoteName, requestPrefix, type Timeline } from './names.ts';
 
 /** The newest successful check of a cluster's backups; undefined if there was none. */
 export function lastCheck(catalogs: readonly AnyCatalog[]): Check | undefined {
@@ -21,20 +21,20 @@ export async function storeCheck(
 }
 
 /** Tells everybody who lists the target that objects cannot be read. The writer then takes a base backup. */
-export async function reportDamage(target: BackupTarget, history: History, names: readonly string[]): Promise<void> {
-  for (const name of names) await target.put(damageNoteName(history, name), new Uint8Array(0));
+export async function reportDamage(target: BackupTarget, timeline: Timeline, names: readonly string[]): Promise<void> {
+  for (const name of names) await target.put(damageNoteName(timeline, name), new Uint8Array(0));
 }
 
 /** Asks the writer of a timeline for a base backup, and returns the request's name. `id` is a number used once. */
-export async function requestBase(target: BackupTarget, history: History, id: number): Promise<string> {
-  const name = `${requestPrefix(history, 'base')}${Math.trunc(id).toString(16)}`;
+export async function requestBase(target: BackupTarget, timeline: Timeline, id: number): Promise<string> {
+  const name = `${requestPrefix(timeline, 'base')}${Math.trunc(id).toString(16)}`;
   await target.put(name, new Uint8Array(0));
   return name;
 }
 
 /** The same for a new timeline, which a restore takes without asking although others with this id are there. */
-export async function requestDefault(target: BackupTarget, history: History, id: number): Promise<string> {
-  const name = `${requestPrefix(history, 'default')}${Math.trunc(id).toString(16)}`;
+export async function requestDefault(target: BackupTarget, timeline: Timeline, id: number): Promise<string> {
+  const name = `${requestPrefix(timeline, 'default')}${Math.trunc(id).toString(16)}`;
   await target.put(name, new Uint8Array(0));
   return name;
 }

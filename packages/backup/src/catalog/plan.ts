@@ -71,9 +71,9 @@ export function planPositions(
     base.authRevision === newest.authRevision &&
     !branch.some((segment) => segment.kind === 'polled' || isOthers(base, segment)) &&
     branchesOf(window, base, last).strays.length === 0;
-  const copy = confirmed && isAsGood(confirmed) ? confirmed : newest;
+  const chosen = confirmed && isAsGood(confirmed) ? confirmed : newest;
   const changes: Segment[] = [];
-  let reached = copy.position;
+  let reached = chosen.position;
   for (const segment of branch) {
     if (!isBefore(reached, last) || !isBefore(reached, segment.end)) continue;
     assert(!isBefore(reached, segment.start), 'no gap: each segment of a plan continues the one before');
@@ -81,7 +81,7 @@ export function planPositions(
     reached = segment.end;
   }
   assert(!isBefore(reached, last), 'no gap: a plan reaches its recovery point');
-  return { copy, changes };
+  return { copy: chosen, changes };
 }
 
 /** The branches of a timeline's newest point. They are only worked out if it has several writers. */

@@ -35,10 +35,10 @@ export interface Window {
  * What can be restored of a timeline, oldest first. Restores, `list`, the gauge and verification all rely on this one
  * function.
  */
-export function windowsOf({ copies, changes }: Pick<Catalog, 'copies' | 'changes'>): readonly Window[] {
+export function windowsOf({ copies: bases, changes }: Pick<Catalog, 'copies' | 'changes'>): readonly Window[] {
   const windows: Window[] = [];
   let next = 0;
-  for (let index = 0, first = copies[0]; first !== undefined; first = copies[index]) {
+  for (let index = 0, first = bases[0]; first !== undefined; first = bases[index]) {
     const from = first.position;
     const included: Segment[] = [];
     let [to, { atMs, runMs }] = [from, first];
@@ -51,7 +51,7 @@ export function windowsOf({ copies, changes }: Pick<Catalog, 'copies' | 'changes
       to = laterOf(to, segment.end);
     }
     const later: BaseBackup[] = [];
-    for (let copy = copies[++index]; copy && !isBefore(to, copy.position); copy = copies[++index]) later.push(copy);
+    for (let base = bases[++index]; base && !isBefore(to, base.position); base = bases[++index]) later.push(base);
     windows.push({ from, to, copies: [first, ...later], changes: included, atMs, runMs });
   }
   return windows;

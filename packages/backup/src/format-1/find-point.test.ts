@@ -2,7 +2,7 @@ import { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { encodeObject } from '../object/encoding.ts';
 import { EntryBlocks, entryKind } from '../object/entry.ts';
-import { findMoment } from '../restore/moment.ts';
+import { findMoment } from '../restore/find-point.ts';
 import { FaultyTarget } from '../testdata/faulty-target.ts';
 import { clusterId, compressionNow } from '../testdata/small-cluster.ts';
 

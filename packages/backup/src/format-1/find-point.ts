@@ -46,21 +46,21 @@ async function untimedAfter(
   return { fromMs, toMs: last.ms, fromRevision: revision + 1, toRevision: last.revision };
 }
 
-/** Finds the newest copy from which a revision can be reached, and the changes after it; undefined if there is none. */
+/** Finds the newest base backup that leads to a revision, and the segments after it; undefined if there is none. */
 export function planFormat1(catalog: Catalog, revision: number, step: number): RestorePlan | undefined {
   const untilMs = step || Number.POSITIVE_INFINITY;
-  // A later copy at the same revision has later users and leases.
-  const copies = catalog.copies.filter((copy) => copy.revision <= revision).toReversed();
-  for (const copy of [...copies.filter(({ atMs }) => atMs <= untilMs), ...copies]) {
-    const changes = chain(catalog, copy, revision, untilMs);
-    if (Math.max(copy.revision, changes.at(-1)?.to ?? 0) >= revision) return { copy, changes };
+  // A later base backup at the same revision has later users and leases.
+  const bases = catalog.copies.filter((base) => base.revision <= revision).toReversed();
+  for (const base of [...bases.filter(({ atMs }) => atMs <= untilMs), ...bases]) {
+    const changes = chain(catalog, base, revision, untilMs);
+    if (Math.max(base.revision, changes.at(-1)?.to ?? 0) >= revision) return { copy: base, changes };
   }
   return undefined;
 }
 
 /**
- * The changes that continue from a copy as far as a revision, or as far as they go. Segments without a new revision
- * have changes of leases and users. Those from before the copy are left out, and so are those from after `untilMs`.
+ * The segments from a base backup up to a revision, or as far as they go. Those without a new revision have changes of
+ * leases and users, and count only if they were stored between the base backup and `untilMs`.
  */
 function chain(
   { changes }: Catalog,

@@ -6,9 +6,9 @@ import { EncryptionKey } from './encryption-key.ts';
 const compression = { compress: async (block: Uint8Array) => block, decompress: async (block: Uint8Array) => block };
 const blocks = [Buffer.from('first'), Buffer.from('last')];
 
-async function decoded(piece: Uint8Array, format: ObjectFormat): Promise<Uint8Array[]> {
+async function decoded(object: Uint8Array, format: ObjectFormat): Promise<Uint8Array[]> {
   const found: Uint8Array[] = [];
-  for await (const block of decodeObject(piece, format, 'piece')) found.push(block);
+  for await (const block of decodeObject(object, format, 'object')) found.push(block);
   return found;
 }
 
@@ -16,11 +16,11 @@ it.for([undefined, EncryptionKey.parse(Buffer.alloc(32, 7))])(
   'every changed bit is damage, and neither a wrong key nor a newer format (%#)',
   async (key) => {
     const format = { compression, key, random: new SeededRandom(1) };
-    const piece = await encodeObject(blocks, format);
-    expect(await decoded(piece, format)).toEqual(blocks);
+    const object = await encodeObject(blocks, format);
+    expect(await decoded(object, format)).toEqual(blocks);
     const codes = new Set<string>();
-    for (let bit = 0; bit < 8 * piece.length; bit++) {
-      const changed = Uint8Array.from(piece, (byte, at) => (at === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte));
+    for (let bit = 0; bit < 8 * object.length; bit++) {
+      const changed = Uint8Array.from(object, (byte, at) => (at === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte));
       const decoding = decoded(changed, format);
       codes.add(await decoding.then(() => `bit ${bit} is ignored`).catch(({ code }) => code));
     }

@@ -1,6 +1,6 @@
 import { ignoreUnreadable } from '../backup-error.ts';
 import type { Segment } from '../catalog/catalog.ts';
-import { type History, headName, headsPrefix, parseName } from '../catalog/names.ts';
+import { headName, headsPrefix, parseName, type Timeline } from '../catalog/names.ts';
 import { decodeObject } from './encoding.ts';
 import type { LogStamp, Reading } from './segment.ts';
 
@@ -16,7 +16,7 @@ export interface StoredHead {
   readonly isCovered: boolean;
 }
 
-export type Head = StoredHead & { readonly history: History; readonly segment: Segment };
+export type Head = StoredHead & { readonly timeline: Timeline; readonly segment: Segment };
 
 /** Undefined if there is none, or it cannot be read. Rejects if the target does not respond. */
 export async function readHead({ target, format }: Reading, name: string): Promise<Head | undefined> {
@@ -24,13 +24,13 @@ export async function readHead({ target, format }: Reading, name: string): Promi
   const block = await reading.catch(ignoreUnreadable);
   const head: StoredHead | undefined = block && JSON.parse(Buffer.from(block.value).toString());
   const parsed = head && parseName(head.name);
-  if (head === undefined || parsed?.is !== 'segment' || headName(parsed.history) !== name) return undefined;
+  if (head === undefined || parsed?.is !== 'segment' || headName(parsed.timeline) !== name) return undefined;
   const segment = { ...parsed.facts, name: head.name, sizeBytes: parsed.sizeBytes ?? 0 };
-  return { ...head, history: parsed.history, segment };
+  return { ...head, timeline: parsed.timeline, segment };
 }
 
 /** The heads of a cluster's timelines, newest first. */
-export async function* readHeads(reading: Reading, clusterId: string, except?: History): AsyncGenerator<Head> {
+export async function* readHeads(reading: Reading, clusterId: string, except?: Timeline): AsyncGenerator<Head> {
   const names = (await reading.target.list(headsPrefix(clusterId))).map(({ name }) => name);
   for (const name of names.sort().reverse().slice(0, timelinesMax)) {
     const head = except && name === headName(except) ? undefined : await readHead(reading, name);

@@ -1,6 +1,6 @@
 import { DamagedObjectError } from '../backup-error.ts';
 import type { Segment } from '../catalog/catalog.ts';
-import { type History, isFormat1 } from '../catalog/names.ts';
+import { isFormat1, type Timeline } from '../catalog/names.ts';
 import { comparePositions, type Position } from '../catalog/position.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { decodeObject, type ReadFormat } from './encoding.ts';
@@ -106,12 +106,12 @@ export interface OpenSegment {
 /** Reads the segments of a timeline. */
 export class SegmentReader {
   readonly #reading: Reading;
-  readonly #history: History;
+  readonly #timeline: Timeline;
   readonly #held = new Map<string, Uint8Array>();
 
-  constructor(reading: Reading, history: History) {
+  constructor(reading: Reading, timeline: Timeline) {
     this.#reading = reading;
-    this.#history = history;
+    this.#timeline = timeline;
   }
 
   /** Reads the last of consecutive segments now, as far as a running writer may yet replace them by a merged one. */
@@ -129,10 +129,10 @@ export class SegmentReader {
   async open({ name, start, end }: Segment): Promise<OpenSegment> {
     const { target, format } = this.#reading;
     const blocks = decodeObject(this.#held.get(name) ?? (await target.get(name)), format, name);
-    if (isFormat1(this.#history)) return { summary: undefined, blocks };
+    if (isFormat1(this.#timeline)) return { summary: undefined, blocks };
     const summary = parseSummary((await blocks.next()).value);
     const isItself =
-      summary?.timelineId === this.#history.id &&
+      summary?.timelineId === this.#timeline.id &&
       comparePositions(summary.start, start) === 0 &&
       comparePositions(summary.end, end) === 0;
     if (!isItself) throw new DamagedObjectError(name, 'does not contain what its name says');

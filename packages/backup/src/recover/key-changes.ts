@@ -19,7 +19,7 @@ export interface KeyPage {
   readonly more: boolean;
 }
 
-/** The keys of a moment, in order. */
+/** The keys of a recovery point, in order. */
 export function keysOf(
   { store, revision }: Pick<OpenMoment, 'store' | 'revision'>,
   range: KeyRange,

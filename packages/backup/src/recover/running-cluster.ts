@@ -6,7 +6,7 @@ export interface KeyRange {
   readonly rangeEnd: Uint8Array;
 }
 
-/** A key to write, unless it has been changed since somebody looked. */
+/** A key to write, unless it has been changed since it was read. */
 export interface GuardedPut {
   readonly key: Uint8Array;
   readonly value: Uint8Array;

@@ -3,7 +3,7 @@ import zlib from 'node:zlib';
 /** The table doubles when this share of its slots is taken. */
 const loadMax = 0.7;
 
-/** The place of a record in etcd's history. */
+/** A record's revision, and its number within that revision. */
 export interface RecordId {
   readonly main: number;
   readonly sub: number;

@@ -2,7 +2,7 @@ import { Database } from '@quorate/bbolt';
 import { Backend, Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
 import { Sharing } from '@quorate/sharing';
-import type { Doubts } from './found-moment.ts';
+import type { Doubts } from './found-point.ts';
 import { type ReadingOptions, type RestoreBackupOptions, restorePoint } from './restore-backup.ts';
 
 /** Pages and values that a reader keeps in memory, in bytes each. The operating system caches the file as well. */
@@ -38,7 +38,7 @@ export async function openPoint(options: Parameters<typeof openMoment>[0] & Read
   // A reader sees the revisions as they were.
   const point = options.point === undefined ? {} : { point: options.point.replace(/\+\d+\s*$/, '') };
   const restored = await restorePoint({ ...options, ...point, isTemporary: true });
-  const { snapDirectory, revision, history, keyCount, keyBytes } = restored;
+  const { snapDirectory, revision, history: timeline, keyCount, keyBytes } = restored;
   const { untimed, isSuspect = false, isUnconfirmed = false, passedOver = [] } = restored;
   const { disk, clock, sharing = new Sharing({ clock }) } = options;
   options.onMemory?.(2 * cacheBytes + keyCount * indexBytesPerKey + keyBytes);
@@ -47,7 +47,7 @@ export async function openPoint(options: Parameters<typeof openMoment>[0] & Read
   const backend = new Backend({ database, clock, onFailure: () => {} });
   const store = await Store.open({ backend, clock, sharing, valueCacheBytesMax: cacheBytes });
   const doubts = { untimed, isSuspect, isUnconfirmed, passedOver };
-  const facts = { store, revision, historyId: history.id, clusterId: history.clusterId, ...doubts };
+  const facts = { store, revision, historyId: timeline.id, clusterId: timeline.clusterId, ...doubts };
   return {
     ...facts,
     async close(isUrgent) {

@@ -8,9 +8,9 @@ import { PastMoments, type ReadableMoment } from './past-moments.ts';
 const second = 1000;
 const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
 
-async function valuesOf(moment: ReadableMoment): Promise<string> {
+async function valuesOf(point: ReadableMoment): Promise<string> {
   const values: string[] = [];
-  for await (const { key, value } of keysOf(moment, all)) values.push(`${Buffer.from(key)}=${Buffer.from(value)}`);
+  for await (const { key, value } of keysOf(point, all)) values.push(`${Buffer.from(key)}=${Buffer.from(value)}`);
   return values.join(' ');
 }
 
@@ -32,7 +32,7 @@ async function counted(): Promise<{ readonly cluster: SmallCluster; readonly tim
   return { cluster, times };
 }
 
-function momentsOf(
+function pointsOf(
   cluster: SmallCluster,
   change: Partial<BackupTarget> = {},
   requireSpace = () => {},
@@ -54,28 +54,28 @@ function momentsOf(
   };
   const compression = compressionNow;
   const options = { target: counting, clusterId, compression, disk, clock, folder: '/restored', requireSpace };
-  return { reads, moments: new PastMoments({ ...options, ...(sharing && { sharing }) }) };
+  return { reads, points: new PastMoments({ ...options, ...(sharing && { sharing }) }) };
 }
 
 it('a recovery point stays open for further pages, and compacted ones can be read too', async () => {
   const { cluster, times } = await counted();
-  const { moments, reads } = momentsOf(cluster);
+  const { points, reads } = pointsOf(cluster);
   const at = async (number: number) => {
-    const reading = moments.read({ atMs: times[number - 1] as number }, valuesOf);
+    const reading = points.read({ atMs: times[number - 1] as number }, valuesOf);
     await cluster.clock.advance(second);
     return reading;
   };
   expect(await at(20)).toBe('n=20');
-  const copies = () => reads.filter((name) => name.includes('/bases/')).length;
-  expect(copies()).toBe(1);
-  expect(await moments.read({ revision: 21 }, valuesOf)).toBe('n=20');
-  expect(copies()).toBe(1);
+  const bases = () => reads.filter((name) => name.includes('/bases/')).length;
+  expect(bases()).toBe(1);
+  expect(await points.read({ revision: 21 }, valuesOf)).toBe('n=20');
+  expect(bases()).toBe(1);
   expect(await cluster.disk.kind('/restored')).toBeUndefined();
   await cluster.clock.advance(10 * 60 * second);
   expect(await at(20)).toBe('n=20');
-  expect(copies()).toBe(2);
+  expect(bases()).toBe(2);
   for (const number of [5, 26, 35]) expect(await at(number)).toBe(`n=${number}`);
-  const stopped = moments.stop();
+  const stopped = points.stop();
   await cluster.clock.runTurns();
   await stopped;
 });
@@ -88,11 +88,11 @@ it('a reader learns how far a slow restore is, and why it failed', async () => {
     while (isSlow && name.includes('/bases/')) await new Promise<void>((go) => cluster.clock.setTimer(second, go));
     return cluster.target.get(name);
   };
-  const { moments } = momentsOf(cluster, { get }, () => {
+  const { points } = pointsOf(cluster, { get }, () => {
     if (isFull) throw new Error('no space');
   });
   const read = async () => {
-    const reading = moments.read({ atMs: times[9] as number }, valuesOf);
+    const reading = points.read({ atMs: times[9] as number }, valuesOf);
     reading.catch(() => {});
     await cluster.clock.advance(3 * second);
     return reading;
@@ -118,9 +118,9 @@ it('an open recovery point holds only its live keys, within the memory for clien
   cluster.put('n', '1');
   await clock.advance(10 * second);
   const sharing = new Sharing({ clock });
-  const { moments } = momentsOf(cluster, {}, undefined, sharing);
+  const { points } = pointsOf(cluster, {}, undefined, sharing);
   const read = async () => {
-    const reading = moments.read({}, async ({ store }) => [store.keyCount, store.compactRevision]);
+    const reading = points.read({}, async ({ store }) => [store.keyCount, store.compactRevision]);
     reading.catch(() => {});
     await clock.advance(second);
     return reading;

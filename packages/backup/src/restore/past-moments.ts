@@ -10,13 +10,13 @@ import { type Compression, zstd } from '../object/compression.ts';
 import type { EncryptionKey } from '../object/encryption-key.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import type { FoundMoment } from './found-moment.ts';
-import { findPointIn, listUpToHeads, type Moment } from './moment.ts';
+import { findPointIn, listUpToHeads, type PointQuery } from './find-point.ts';
+import type { FoundPoint } from './found-point.ts';
 import { type OpenMoment, openPoint } from './open-moment.ts';
 
 /** How long a reader waits for a restore before it is told how far it is, in milliseconds. */
 const waitMsMax = 2000;
-/** An opened copy is closed after this time without readers, in milliseconds. */
+/** An open recovery point is closed after this time without readers, in milliseconds. */
 const idleMsMax = 5 * 60_000;
 
 const suspectPoint =
@@ -72,7 +72,7 @@ export class PastMoments {
    * Calls `read` with a recovery point, or returns how far its restore is. Ask again then. Rejects with BackupError,
    * for instance `unreachable`.
    */
-  async read<Result>(wanted: Moment, read: (moment: ReadableMoment) => Promise<Result>): Promise<Result | Opening> {
+  async read<Result>(wanted: PointQuery, read: (point: ReadableMoment) => Promise<Result>): Promise<Result | Opening> {
     const known = this.#openedAt(wanted.revision);
     if (known !== undefined) return this.#use(known, read);
     const { revision, catalog, first, isSuspect } = await this.#find(wanted);
@@ -84,7 +84,7 @@ export class PastMoments {
     return opened === undefined ? progress : this.#use(opened, read);
   }
 
-  async #find(moment: Moment): Promise<FoundMoment> {
+  async #find(query: PointQuery): Promise<FoundPoint> {
     const { target, clusterId, key, source, compression = zstd } = this.#options;
     const reading = { target, format: { key, compression } };
     const catalogs = await listUpToHeads(() => readCatalogs(target, clusterId, this.#options.clock), reading);
@@ -93,8 +93,8 @@ export class PastMoments {
     const related = catalogs.filter(
       (each) => !own || each === own.catalog || !areOfDifferentClusters(each, own.catalog),
     );
-    const isNewest = moment.atMs === undefined && moment.revision === undefined && moment.point === undefined;
-    return findPointIn(own && isNewest ? [own.catalog] : related, reading, moment);
+    const isNewest = query.atMs === undefined && query.revision === undefined && query.point === undefined;
+    return findPointIn(own && isNewest ? [own.catalog] : related, reading, query);
   }
 
   /** Closes the restored database. */
@@ -104,11 +104,11 @@ export class PastMoments {
     await this.#close();
   }
 
-  #openedAt(revision: number | undefined, historyId = this.#opened?.historyId): OpenMoment | undefined {
-    return this.#opened?.historyId === historyId && this.#opened?.revision === revision ? this.#opened : undefined;
+  #openedAt(revision: number | undefined, timelineId = this.#opened?.historyId): OpenMoment | undefined {
+    return this.#opened?.historyId === timelineId && this.#opened?.revision === revision ? this.#opened : undefined;
   }
 
-  async #use<T>(opened: OpenMoment, read: (moment: ReadableMoment) => Promise<T>): Promise<T> {
+  async #use<T>(opened: OpenMoment, read: (point: ReadableMoment) => Promise<T>): Promise<T> {
     const { store, revision, isUnconfirmed = false } = opened;
     this.#readers++;
     this.#idle?.cancel();
@@ -121,11 +121,11 @@ export class PastMoments {
   }
 
   /** Begins a restore, unless there is one, and waits for it for a while. */
-  async #restore(moment: Moment): Promise<Opening> {
+  async #restore(query: PointQuery): Promise<Opening> {
     // Others still read from the last one.
     if (this.#opening === undefined && this.#readers > 0) return { doneBytes: 0, totalBytes: 0 };
     if (this.#failure === undefined) {
-      this.#opening ??= this.#open(moment);
+      this.#opening ??= this.#open(query);
       const opening = this.#opening;
       await Promise.race([opening.done, pause(this.#options.clock, waitMsMax)]);
       if (this.#failure === undefined) return opening.progress;
@@ -135,7 +135,7 @@ export class PastMoments {
     throw failure;
   }
 
-  #open(moment: Moment): { readonly done: Promise<void>; progress: Opening } {
+  #open(query: PointQuery): { readonly done: Promise<void>; progress: Opening } {
     const { requireSpace, folder, disk, sharing } = this.#options;
     let isMemoryWanted = false;
     const account = new Account(() => {
@@ -149,7 +149,7 @@ export class PastMoments {
       requireSpace();
       const opened = await openPoint({
         ...this.#options,
-        ...moment,
+        ...query,
         dropsHistory: true,
         dataDirectory: folder,
         onMemory: (bytes) => {
@@ -194,7 +194,7 @@ export class PastMoments {
 
   async #close(): Promise<void> {
     this.#idle?.cancel();
-    // Nobody waits for this after the last request, and a temporary copy that fails must not end the member.
+    // Nobody waits for this after the last request, and a temporary restore that fails must not end the member.
     this.#closing = this.#opened?.close().catch(() => {}) ?? this.#closing;
     this.#opened = undefined;
     await this.#closing;

@@ -11,7 +11,7 @@ import { entryKind, readEntries } from '../object/entry.ts';
 import { contradict, type SegmentReader, type StateGap, type Summary } from '../object/segment.ts';
 import { baseRecords } from './base-records.ts';
 import { BatchedWrites } from './batched-writes.ts';
-import type { FoundMoment } from './found-moment.ts';
+import type { FoundPoint } from './found-point.ts';
 import { RecordReplay } from './record-replay.ts';
 import { StateReplay } from './state-replay.ts';
 
@@ -19,7 +19,7 @@ import { StateReplay } from './state-replay.ts';
 const unseenLeaseSeconds = 60;
 
 export interface ReplayOptions {
-  readonly found: FoundMoment;
+  readonly found: FoundPoint;
   /** History up to this revision is removed. A base backup may have removed more. */
   readonly compactRevision: number;
   readonly reader: SegmentReader;
@@ -41,22 +41,22 @@ export interface Replayed {
 /** Brings the database of a base backup to a recovery point. */
 export async function replay(database: Database, options: ReplayOptions): Promise<Replayed> {
   const { found, reader, pace, onProgress } = options;
-  const { copy, changes } = found.plan;
+  const { copy: base, changes } = found.plan;
   const { last } = found;
   using writes = new BatchedWrites(database, pace);
   const { baseCompaction, baseRevision } = revisionsOfBase(database);
   // A base backup of a polled cluster, or of format 1, is a little newer than its name says.
-  const damaged = (what: string) => new DamagedObjectError(copy.parts[0] ?? '', what);
+  const damaged = (what: string) => new DamagedObjectError(base.parts[0] ?? '', what);
   if (baseCompaction > last.revision) throw damaged('was compacted while it was taken');
-  if (baseRevision < copy.revision) throw damaged(`was taken from a member that had only revision ${baseRevision}`);
+  if (baseRevision < base.revision) throw damaged(`was taken from a member that had only revision ${baseRevision}`);
   const compactRevision = Math.max(baseCompaction, options.compactRevision);
-  const records = new RecordReplay(copy.revision, compactRevision);
+  const records = new RecordReplay(base.revision, compactRevision);
   for await (const batch of baseRecords(database)) {
     await writes.run(batch.bytes, records.visitBase(writes, batch));
     onProgress(0, records.latest.byteLength);
   }
 
-  const state = new StateReplay(writes, copy.position, last);
+  const state = new StateReplay(writes, base.position, last);
   const format1 = isFormat1(found.catalog.history) ? new Format1StateReplay() : undefined;
   let isOver = false;
   function* applyBlock(block: Uint8Array): Generator<void> {
@@ -72,7 +72,7 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   }
   /** The last gaps that begin before the first position and before the last one. */
   let [firstGap, lastGap]: (StateGap | undefined)[] = [];
-  let [doneBytes, reached] = [0, copy.position];
+  let [doneBytes, reached] = [0, base.position];
   let previous: { readonly name: string; readonly summary: Summary | undefined } | undefined;
   for (const segment of changes) {
     const { summary, blocks } = await reader.open(segment);
@@ -112,7 +112,7 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   const first = firstGap !== undefined && !isWithin(last, firstGap) ? laterOf(found.first, firstGap.end) : found.first;
   return {
     states: [first, ...state.changedAt.filter((position) => isBefore(first, position))],
-    hasExactState: !isInGap && (changes.at(-1) ?? copy).authRevision === copy.authRevision,
+    hasExactState: !isInGap && (changes.at(-1) ?? base).authRevision === base.authRevision,
     keyCount: records.latest.size,
     keyBytes: records.keyBytes,
     removedBytes: records.removedBytes,

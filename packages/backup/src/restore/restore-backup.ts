@@ -7,7 +7,7 @@ import { readEnd } from '../ancestry/own-timeline.ts';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, newestKnown, readCatalogsWith } from '../catalog/catalog.ts';
 import { isUnconfirmedAt } from '../catalog/listed-bases.ts';
-import { type History, isFormat1, shortIdOf } from '../catalog/names.ts';
+import { isFormat1, shortIdOf, type Timeline } from '../catalog/names.ts';
 import { isBefore, laterOf, type Position, parsePointId, pointId } from '../catalog/position.ts';
 import { windowsOf } from '../catalog/spans.ts';
 import { format1Compaction } from '../format-1/find-point.ts';
@@ -17,8 +17,8 @@ import { entryKind, readEntries, readNumber } from '../object/entry.ts';
 import { type Reading, SegmentReader, type Summary } from '../object/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { fillDatabase, type RestoreProgress } from './fill-database.ts';
-import type { Doubts, FoundMoment } from './found-moment.ts';
-import { findPointIn, listUpToHeads, type Moment } from './moment.ts';
+import { findPointIn, listUpToHeads, type PointQuery } from './find-point.ts';
+import type { Doubts, FoundPoint } from './found-point.ts';
 import { type Replayed, replay } from './replay.ts';
 import { rivalTimelines } from './rivals.ts';
 
@@ -34,7 +34,7 @@ export const restoredFromFile = 'restored-from';
 
 const unknownOrigin = 'cannot be read, so the next restore may need --cluster if this cluster was restored before';
 
-export interface RestoreBackupOptions extends NewMemberOptions, Moment {
+export interface RestoreBackupOptions extends NewMemberOptions, PointQuery {
   readonly target: BackupTarget;
   readonly key?: EncryptionKey | undefined;
   /** Whether to read unencrypted objects although there is a key. */
@@ -85,7 +85,7 @@ export interface RestoredBackup extends RestoredMember, Doubts {
   /** The highest revision in the target. */
   readonly highestRevision: number;
   /** The newest write that the target knows of this cluster, restorable or not. */
-  readonly newest: { readonly revision: number; readonly atMs: number; readonly history: History };
+  readonly newest: { readonly revision: number; readonly atMs: number; readonly history: Timeline };
   /** Whether the timeline may have later changes of users, roles, leases or alarms at its newest revision. */
   readonly hasLaterState?: boolean;
   /** Whether the target may have writes of several clusters with this id, such as a clone. `newest` may be of any. */
@@ -101,7 +101,7 @@ export interface RestoredBackup extends RestoredMember, Doubts {
   readonly keyBytes: number;
   /** The cluster whose backup it was, in hexadecimal. */
   readonly originalClusterId: string;
-  readonly history: History;
+  readonly history: Timeline;
 }
 
 /**
@@ -117,7 +117,7 @@ export async function restorePoint(options: RestoreBackupOptions & ReadingOption
   const reading = { target, format: { compression, key, allowsUnencrypted } };
   const damaged = new Map<string, BackupError>();
   const needed = options.point === undefined ? undefined : parsePointId(options.point);
-  let moment: Moment = options;
+  let query: PointQuery = options;
   for (let attempt = 1; ; ) {
     try {
       // Only a raised revision depends on other clusters.
@@ -127,9 +127,9 @@ export async function restorePoint(options: RestoreBackupOptions & ReadingOption
       // A recovery point does not depend on a head, so one that cannot be read must not be in its way.
       const checked = options.isTemporary && needed ? list() : listUpToHeads(list, reading);
       const catalogs = await checked.catch((error) => (needed ? list() : Promise.reject(error)));
-      const found = await findPointIn(catalogs, reading, moment);
+      const found = await findPointIn(catalogs, reading, query);
       // Another attempt must not end in another timeline.
-      moment = { ...moment, timeline: shortIdOf(found.catalog.history) };
+      query = { ...query, timeline: shortIdOf(found.catalog.history) };
       return await restoreFound(found, catalogs, reading, options);
     } catch (error) {
       if (error instanceof DamagedObjectError && damaged.size < damagedMax) {
@@ -153,7 +153,7 @@ function listAgainIfMissing(error: { readonly code?: string }): undefined {
 }
 
 async function restoreFound(
-  wanted: FoundMoment,
+  wanted: FoundPoint,
   catalogs: readonly Catalog[],
   reading: Reading,
   options: RestoreBackupOptions & ReadingOptions,
@@ -161,21 +161,21 @@ async function restoreFound(
   const { target, spanMs, sharing, onProgress = () => {} } = options;
   const found = spanMs === undefined ? wanted : await withFollowing(wanted, catalogs, reading, options);
   const { catalog, plan, last } = found;
-  const { history } = catalog;
-  const reader = new SegmentReader(reading, history);
+  const timeline = catalog.history;
+  const reader = new SegmentReader(reading, timeline);
   // A large base backup takes longer to read than small segments last.
-  if (!isFormat1(history)) await reader.holdUnmerged(plan.changes);
+  if (!isFormat1(timeline)) await reader.holdUnmerged(plan.changes);
   const highestRevision = catalogs.reduce((most, each) => Math.max(most, newestKnown(each).end.revision), 0);
   const raise = raiseOf(options, last.revision, highestRevision);
   const lastSegment = plan.changes.at(-1);
-  const { summary } = lastSegment === undefined || isFormat1(history) ? {} : await reader.open(lastSegment);
+  const { summary } = lastSegment === undefined || isFormat1(timeline) ? {} : await reader.open(lastSegment);
   // A point that needs no segment must not depend on an intact one.
-  const isEndKnown = summary || options.isTemporary || isFormat1(history);
+  const isEndKnown = summary || options.isTemporary || isFormat1(timeline);
   const end = isEndKnown ? { summary } : await readEnd(catalog, reading).catch(listAgainIfMissing);
   const endName = end === undefined ? catalog.changes.at(-1)?.name : undefined;
   if (endName !== undefined) options.onDamage?.(new DamagedObjectError(endName, unknownOrigin), endName);
   const compaction = summary?.compactions.findLast((each) => !isBefore(last, each));
-  const compactedThen = isFormat1(history)
+  const compactedThen = isFormat1(timeline)
     ? await format1Compaction(plan, reading, last.revision)
     : (compaction?.compactRevision ?? 0);
   // A raised revision is marked as compacted, so no history outlives the first start.
@@ -195,7 +195,7 @@ async function restoreFound(
     if (options.isTemporary) return;
     await shrink(database, replayed.removedBytes);
     const folder = parentOf(parentOf(database.path ?? ''));
-    const restoredFrom = JSON.stringify({ ...end?.summary?.restoredFrom, [history.clusterId]: null });
+    const restoredFrom = JSON.stringify({ ...end?.summary?.restoredFrom, [timeline.clusterId]: null });
     await writeDurably(options.disk, folder, `${folder}/${restoredFromFile}`, Buffer.from(restoredFrom));
   };
   const bump = raise === (options.bumpRevision ?? 0) ? {} : { bumpRevision: raise, markCompacted: raise > 0 };
@@ -203,7 +203,7 @@ async function restoreFound(
   const restored = await restoreMember({ ...options, ...bump }, { name: target.url, fill, complete });
   const { states, removedBytes: _, ...content } = await outcome.promise;
   const position = laterOf(states.at(-1) ?? found.first, compaction ?? found.first);
-  const timeline = found.writer ?? shortIdOf(history);
+  const shortId = found.writer ?? shortIdOf(timeline);
   return {
     ...restored,
     ...content,
@@ -215,16 +215,16 @@ async function restoreFound(
     isRevisionAmbiguous: restored.members.length > 1 && (await isRevisionAmbiguous(wanted, catalogs, reading, options)),
     raise,
     highestRevision,
-    history,
+    history: timeline,
     revision: wanted.revision,
-    point: pointId({ revision: position.revision, step: position.step, timeline }),
+    point: pointId({ revision: position.revision, step: position.step, timeline: shortId }),
     atMs: timeOf(position, found, summary),
     earlierPoints: states.slice(0, -1).map((state) => ({
-      point: pointId({ ...state, timeline }),
+      point: pointId({ ...state, timeline: shortId }),
       atMs: summary !== undefined && isBefore(summary.start, state) ? timeOf(state, found, summary) : undefined,
     })),
-    newest: newestWrite(catalogs.find((each) => each.history.clusterId === history.clusterId) ?? catalog),
-    originalClusterId: history.clusterId,
+    newest: newestWrite(catalogs.find((each) => each.history.clusterId === timeline.clusterId) ?? catalog),
+    originalClusterId: timeline.clusterId,
     untimed: wanted.untimed,
     passedOver: wanted.passedOver ?? [],
   };
@@ -238,7 +238,7 @@ function raiseOf({ point, bumpRevision = 0 }: RestoreBackupOptions, revision: nu
 }
 
 /** When a position was first seen. */
-function timeOf(position: Position, { plan, catalog }: FoundMoment, summary: Summary | undefined): number {
+function timeOf(position: Position, { plan, catalog }: FoundPoint, summary: Summary | undefined): number {
   if (isFormat1(catalog.history) && position.step > 0) return position.step;
   const mark = summary?.marks.find((each) => !isBefore(each, position));
   return mark?.fromMs ?? plan.changes.at(-1)?.toMs ?? plan.copy.atMs;
@@ -250,25 +250,25 @@ function newestWrite(catalog: Catalog): RestoredBackup['newest'] {
   return { revision: end.revision, atMs: segment?.toMs ?? atMs, history: catalog.history };
 }
 
-async function hasRivals(found: FoundMoment, catalogs: readonly Catalog[], reading: Reading): Promise<boolean> {
+async function hasRivals(found: FoundPoint, catalogs: readonly Catalog[], reading: Reading): Promise<boolean> {
   const own = catalogs.filter(({ history }) => history.clusterId === found.clusterId);
   // The restore is complete, so a failed read must not end it. But that read rules out no rival either.
   return found.writer !== undefined || (await rivalTimelines(own, reading).catch(() => own)).length > 0;
 }
 
 async function isRevisionAmbiguous(
-  { catalog, revision, writer }: FoundMoment,
+  { catalog, revision, writer }: FoundPoint,
   catalogs: readonly Catalog[],
   reading: Reading,
   { clusterId }: RestoreBackupOptions,
 ): Promise<boolean> {
-  const moment = clusterId === undefined ? { revision } : { revision, clusterId };
-  const found = await findPointIn(catalogs, reading, moment).catch(() => undefined);
+  const query = clusterId === undefined ? { revision } : { revision, clusterId };
+  const found = await findPointIn(catalogs, reading, query).catch(() => undefined);
   return writer !== undefined || found?.catalog !== catalog;
 }
 
 /** Steps also pass without any change, so only the segments tell. */
-async function hasLaterState({ catalog, last }: FoundMoment, reader: SegmentReader): Promise<boolean> {
+async function hasLaterState({ catalog, last }: FoundPoint, reader: SegmentReader): Promise<boolean> {
   if (isFormat1(catalog.history) || newestKnown(catalog).end.revision > last.revision) return false;
   try {
     for (const segment of catalog.changes.filter(({ start, end }) => isBefore(laterOf(start, last), end))) {
@@ -307,11 +307,11 @@ async function shrink(database: Database, removedBytes: number): Promise<void> {
 
 /** The newest point within some time after another one. */
 function withFollowing(
-  found: FoundMoment,
+  found: FoundPoint,
   catalogs: readonly Catalog[],
   reading: Reading,
   { atMs, spanMs = 0 }: RestoreBackupOptions,
-): Promise<FoundMoment> {
+): Promise<FoundPoint> {
   const { catalog, plan, revision } = found;
   const untilMs = (atMs ?? plan.changes.at(-1)?.toMs ?? plan.copy.atMs) + spanMs;
   const window = windowsOf(catalog).find(({ copies }) => copies.includes(plan.copy));

@@ -157,9 +157,9 @@ async function cloned() {
 }
 
 async function noteInNewest({ target }: LoggedCluster, what: 'default' | 'suspect'): Promise<void> {
-  for (const { history } of (await readCatalogs(target)).slice(0, 1)) {
-    if (what === 'default') await requestDefault(target, history, 1);
-    else await target.put(suspectNoteName(history, 'abc'), new Uint8Array(0));
+  for (const { history: timeline } of (await readCatalogs(target)).slice(0, 1)) {
+    if (what === 'default') await requestDefault(target, timeline, 1);
+    else await target.put(suspectNoteName(timeline, 'abc'), new Uint8Array(0));
   }
 }
 
@@ -284,7 +284,7 @@ describe('a segment beside the branch', () => {
     return { ...clusters, stray };
   }
 
-  it("that is a clone's keeps the next leader's gauge red, and both histories are offered", async () => {
+  it("that is a clone's keeps the next leader's gauge red, and both branches are offered", async () => {
     const { original, clone, clock } = await withStray('clone');
     expect((await refusalOf(original)).contents).toEqual([original.content, clone.content]);
     const writer = original.start();

@@ -10,7 +10,7 @@ import { branchesOf, branchOf, isOnBranch, newestBranchesOf } from '../catalog/p
 import { isBefore, type Position, pointId } from '../catalog/position.ts';
 import { timeText, type Window, windowsOf } from '../catalog/spans.ts';
 import { type Reading, SegmentReader } from '../object/segment.ts';
-import type { FoundMoment } from './found-moment.ts';
+import type { FoundPoint } from './found-point.ts';
 
 /** The timelines that a restore must offer beside one of a cluster's, by default its newest. */
 export async function rivalTimelines(
@@ -43,7 +43,7 @@ export async function hostText(catalog: Catalog, segment: Segment | undefined, r
  * begins with. The choices name a writer in place of the timeline.
  */
 export async function requireOneBranch(
-  found: FoundMoment,
+  found: FoundPoint,
   namedBy: 'point' | 'time or revision' | 'nothing',
   reading: Reading,
 ): Promise<void> {
@@ -67,12 +67,12 @@ export async function requireOneBranch(
 
 /** Rejects if the writer of the base backup has stored other changes before it than the branch has. */
 async function requireOwnBase(
-  { catalog: { history, changes }, plan: { copy } }: FoundMoment,
+  { catalog: { history, changes }, plan: { copy: base } }: FoundPoint,
   branch: readonly Segment[],
   reading: Reading,
 ): Promise<void> {
-  if (isOnBranch(branch, copy)) return;
-  const [writer, { position, parts }] = [writerOfBase(copy), copy];
+  if (isOnBranch(branch, base)) return;
+  const [writer, { position, parts }] = [writerOfBase(base), base];
   const segment = changes.findLast(
     (each) => each.writer === writer && isBefore(each.start, position) && isBefore(each.start, each.end),
   );
@@ -89,7 +89,7 @@ export function newestChoiceIn(catalog: Catalog, window: Window): string {
   return pointId({ ...window.to, timeline: tip?.writer ?? shortIdOf(catalog.history) });
 }
 
-/** The last points of the histories that a timeline has beside its newest point, for a list of choices. */
+/** The last points of a timeline's other branches, for a list of choices. */
 export async function otherChoicesIn(catalog: Catalog, window: Window, reading: Reading): Promise<readonly string[]> {
   const branches = newestBranchesOf(catalog);
   const others = await readOtherBranches(catalog, branches, reading).then(

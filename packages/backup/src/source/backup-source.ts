@@ -12,9 +12,9 @@ export interface BackupSource {
   readonly step?: number;
   /** @internal The last step on its disk. After a crash, `step` may be behind that at first. */
   readonly syncedStep?: number;
-  /** For a source that has users and roles only in its copies: their revision, as of the last view. */
+  /** For a source that has users and roles only in its base backups: their revision, as of the last view. */
   readonly authRevision?: number;
-  /** The size of a copy in bytes, if it is known. */
+  /** The size of a base backup in bytes, if it is known. */
   readonly sizeBytes?: number;
   /** `revision` was the newest at some time between these two, in milliseconds since the Unix epoch. Default: now. */
   readonly seen?: { readonly fromMs: number; readonly toMs: number };
@@ -45,7 +45,7 @@ export interface BackupSource {
   /**
    * Resolves with true if a majority of the members has the keys of a revision as this source has them, and with false
    * if a majority has others. Otherwise rejects, with `isDisputed` in the error if any member had others. It is called
-   * right after `copy`, with the copy's revision, and again while the base backup is unconfirmed.
+   * right after `copy`, with its revision, and again while the base backup is unconfirmed.
    */
   confirm?(revision: number): Promise<boolean>;
   /** How often another member's database has replaced its own. */

@@ -254,7 +254,7 @@ export class DatabaseSource implements BackupSource {
       records.add(key, value);
       this.#recordRevision = mainOf(key);
       this.#recordAppliedIndex = this.#log?.appliedIndex ?? -1;
-      // Under load, the log reaches back only a moment.
+      // Under load, the log keeps only the last few seconds.
       if (this.#recordAppliedIndex >= this.#nextMilestone) this.milestones();
     };
     backend.recordListener = recordListener;

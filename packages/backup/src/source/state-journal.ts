@@ -4,7 +4,7 @@ import { comparePositions, endOfRevision, isBefore, laterOf, type Position } fro
 import { addPosition, type EntryBlocks, entryKind } from '../object/entry.ts';
 import type { Compaction } from '../object/segment.ts';
 
-/** The buckets that a backup contains besides the keys, here called the state. A restore makes the others anew. */
+/** The buckets that a backup contains besides the keys, here called the state. A restore recreates the others. */
 export const stateBuckets = ['alarm', 'auth', 'authRoles', 'authUsers', 'lease'] as const;
 
 const names = new Map<string, Uint8Array>(stateBuckets.map((name) => [name, new TextEncoder().encode(name)]));

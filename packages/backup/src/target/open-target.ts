@@ -12,13 +12,13 @@ export interface TargetOpeners {
 }
 
 /** Opens `/folder`, `file:///folder` or `s3://bucket/prefix`. Rejects with BackupError `invalid-option`. */
-export async function openTarget(place: string, { disk, loadS3 }: TargetOpeners): Promise<BackupTarget> {
-  const url = place.startsWith('/') ? pathToFileURL(place).href : place;
+export async function openTarget(location: string, { disk, loadS3 }: TargetOpeners): Promise<BackupTarget> {
+  const url = location.startsWith('/') ? pathToFileURL(location).href : location;
   const { protocol, host } = URL.parse(url) ?? {};
   if (protocol === 'file:' && host === '') return new FolderTarget(disk, fileURLToPath(url).replace(/(?<=.)\/+$/, ''));
   if (!/^\s*s3:/i.test(url)) {
     // What comes before an `@` or after a `?` may be a secret.
-    const shown = place.replace(/^(\w+:\/\/)?.*@/s, '$1…@').replace(/\?.*/s, '?…');
+    const shown = location.replace(/^(\w+:\/\/)?.*@/s, '$1…@').replace(/\?.*/s, '?…');
     throw new BackupError(
       'invalid-option',
       `backups go to /folder or s3://bucket/prefix, not to ${shown}; name a folder by its absolute path`,

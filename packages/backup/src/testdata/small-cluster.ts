@@ -6,7 +6,7 @@ import { CompactionRequest, DeleteRangeRequest, PutRequest } from '@quorate/prot
 import { Sharing } from '@quorate/sharing';
 import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import type { EncryptionKey } from '../object/encryption-key.ts';
-import type { Moment } from '../restore/moment.ts';
+import type { PointQuery } from '../restore/find-point.ts';
 import { restoreBackup } from '../restore/restore-backup.ts';
 import { DatabaseSource } from '../source/database-source.ts';
 import { FolderTarget } from '../target/folder-target.ts';
@@ -71,13 +71,13 @@ export class SmallCluster {
   }
 }
 
-/** Restores a moment, and returns the hash of all its keys and the restored leases. */
-export async function restored(cluster: SmallCluster, moment: Moment, key?: EncryptionKey) {
+/** Restores a recovery point, and returns the hash of all its keys and the restored leases. */
+export async function restored(cluster: SmallCluster, query: PointQuery, key?: EncryptionKey) {
   const { disk, target } = cluster;
   const dataDirectory = `/restored-${disk.operationCount}`;
   const { revision } = await restoreBackup({
     disk, target, key, dataDirectory, compression: compressionNow,
-    ...moment,
+    ...query,
   });
   const database = await Database.open({ disk, path: `${dataDirectory}/member/snap/db` });
   const clock = new VirtualClock();

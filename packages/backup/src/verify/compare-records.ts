@@ -15,22 +15,22 @@ const recordsPerView = 10_000;
  */
 export async function compareRecords(restored: Database, store: Store, revision: number): Promise<void> {
   const pace = store.sharing.turns.pace();
-  using copy = restored.beginRead();
+  using backup = restored.beginRead();
   for (let from: Uint8Array | undefined = revisionKey(0, 0); from !== undefined; ) {
     using live = await store.backend.beginRead();
-    from = await compareSome(copy, live, from, { store, revision, pace });
+    from = await compareSome(backup, live, from, { store, revision, pace });
   }
 }
 
 /** Compares records from `from` on, and returns where to go on; undefined at the end. */
 async function compareSome(
-  copy: ReadTransaction,
+  backup: ReadTransaction,
   live: ReadTransaction,
   from: Uint8Array,
   { store, revision, pace }: { store: Store; revision: number; pace: Pace },
 ): Promise<Uint8Array | undefined> {
-  const compacted = Math.max(readCompactMarks(copy).scheduled ?? 0, readCompactMarks(live).scheduled ?? 0);
-  const [saved, current] = [new Records(copy, from, revision), new Records(live, from, revision)];
+  const compacted = Math.max(readCompactMarks(backup).scheduled ?? 0, readCompactMarks(live).scheduled ?? 0);
+  const [saved, current] = [new Records(backup, from, revision), new Records(live, from, revision)];
   for (let count = 0; count < recordsPerView; count++) {
     const [savedKey, currentKey] = [saved.key, current.key];
     if (savedKey === undefined && currentKey === undefined) return undefined;

@@ -7,7 +7,7 @@ import type { Slices } from '@quorate/sharing';
 import { verifyOneBranch } from '../ancestry/other-branches.ts';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
-import { type History, shortIdOf } from '../catalog/names.ts';
+import { shortIdOf, type Timeline } from '../catalog/names.ts';
 import { reportDamage, requestBase, storeCheck } from '../catalog/notes.ts';
 import { isBefore, type Position, pointId } from '../catalog/position.ts';
 import { windowsOf } from '../catalog/spans.ts';
@@ -49,20 +49,22 @@ export interface BackupVerifierOptions extends Omit<PastMomentsOptions, 'sharing
  */
 export async function restoreAndCompare(
   options: BackupVerifierOptions,
-  history: History,
+  timeline: Timeline,
   isStopped: () => boolean,
 ): Promise<{ readonly revision: number; readonly atMs: number }> {
   const { target, store, disk, clock, folder, requireSpace } = options;
-  const timeline = shortIdOf(history);
+  const shortId = shortIdOf(timeline);
   const present = await presentState(options);
-  if (present !== undefined) await untilStored(options, history, present.position);
+  if (present !== undefined) await untilStored(options, timeline, present.position);
   const damaged = new Map<string, BackupError>();
   await disk.removeTree(folder);
   requireSpace();
   try {
     const restored = await restorePoint({
       ...options,
-      ...(present === undefined ? { timeline } : { point: pointId({ ...present.position, timeline }) }),
+      ...(present === undefined
+        ? { timeline: shortId }
+        : { point: pointId({ ...present.position, timeline: shortId }) }),
       dataDirectory: folder,
       isTemporary: true,
       isOutline: true,
@@ -89,15 +91,15 @@ export async function restoreAndCompare(
       throw new BackupError('unreachable', `the backups lack the users, roles and leases of revision ${revision}`);
     }
     const atMs = clock.wallMs();
-    const catalog = await catalogOf(options, history);
+    const catalog = await catalogOf(options, timeline);
     const format = { key: options.key, compression: options.compression ?? zstd };
     if (catalog !== undefined) await verifyOneBranch(catalog, { target, format }, atMs);
-    await storeCheck(target, catalog ?? { history, checks: [] }, revision, atMs);
+    await storeCheck(target, catalog ?? { history: timeline, checks: [] }, revision, atMs);
     return { revision, atMs };
   } catch (error) {
     const isWrong = error instanceof BackupError && (error.code === 'different' || error.code === 'damaged');
-    await reportDamage(target, history, [...damaged.keys()]).catch(() => {});
-    if (isWrong) await requestBase(target, history, clock.wallMs()).catch(() => {});
+    await reportDamage(target, timeline, [...damaged.keys()]).catch(() => {});
+    if (isWrong) await requestBase(target, timeline, clock.wallMs()).catch(() => {});
     throw error;
   } finally {
     await disk.removeTree(folder);
@@ -119,15 +121,15 @@ async function presentState({ source, store }: BackupVerifierOptions) {
 
 async function catalogOf(
   { target, clusterId, clock }: BackupVerifierOptions,
-  { id }: History,
+  { id }: Timeline,
 ): Promise<Catalog | undefined> {
   return (await readOutlines(target, clusterId, clock)).find(({ history }) => history.id === id);
 }
 
-async function untilStored(options: BackupVerifierOptions, history: History, position: Position): Promise<void> {
+async function untilStored(options: BackupVerifierOptions, timeline: Timeline, position: Position): Promise<void> {
   const { clock } = options;
   for (const endMs = clock.monotonicMs() + lagMsMax; ; await pause(clock, listEveryMs)) {
-    const catalog = await catalogOf(options, history);
+    const catalog = await catalogOf(options, timeline);
     const to = catalog && windowsOf(catalog).at(-1)?.to;
     if (to !== undefined && !isBefore(to, position)) return;
     if (clock.monotonicMs() < endMs) continue;

@@ -2,7 +2,7 @@ import { parentOf } from '@quorate/ports';
 import { Gate } from '@quorate/sharing';
 import { type Catalog, isSuspect, newestKnown, segmentCountOf, sizeOf } from '../catalog/catalog.ts';
 import type { BaseBackup } from '../catalog/listed-bases.ts';
-import { type History, isFormat1, notesPrefix, requestPrefix, writerOfBase } from '../catalog/names.ts';
+import { isFormat1, notesPrefix, requestPrefix, type Timeline, writerOfBase } from '../catalog/names.ts';
 import { hasWritten, planPositions } from '../catalog/plan.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
 import { currentTimelines, type Window, windowsOf } from '../catalog/spans.ts';
@@ -88,9 +88,9 @@ export class Audit {
   /** The last parts of the base backups that the last poll has seen. */
   #latestBases: readonly string[] = [];
   /** By the last listing. */
-  #newestHistory: History | undefined;
+  #newestTimeline: Timeline | undefined;
   /** Timelines that no restore takes, unless their cluster writes again, and where their last segments begin. */
-  #dormant: readonly (readonly [History, revision: number])[] = [];
+  #dormant: readonly (readonly [Timeline, revision: number])[] = [];
   /** By the last listing that was evaluated to its end. */
   #wasWhole: boolean;
   #segmentCount = 0;
@@ -126,10 +126,10 @@ export class Audit {
     const { source, target, clock } = this.#context;
     if (clock.monotonicMs() < this.#listAtMs) {
       // The verifier has found damage, or an operator waits for a base backup. Both have left a note.
-      const notes = await target.list(notesPrefix(this.shipping.history));
+      const notes = await target.list(notesPrefix(this.shipping.timeline));
       // A clone or a rehearsal writes a timeline of its own, so a restore would ask. Its head shows that.
-      for await (const { history, segment } of readHeads(this.#context, source.clusterId, this.shipping.history)) {
-        this.#notice(history, segment.runMs);
+      for await (const { timeline, segment } of readHeads(this.#context, source.clusterId, this.shipping.timeline)) {
+        this.#notice(timeline, segment.runMs);
       }
       if (clock.monotonicMs() >= this.#latestAtMs) await this.#readLatest();
       this.#notesAtMs = clock.monotonicMs() + notesEveryMs;
@@ -142,7 +142,7 @@ export class Audit {
     const { clock } = this.#context;
     return this.#gate.run(async () => {
       const { catalogs, own, branches, shipped } = await this.shipping.list(!this.coverage.isListed);
-      const { history } = shipped;
+      const { timeline } = shipped;
       const coverage = coverageOf(catalogs, shipped);
       // A segment is gone, and then the target stops responding. The gauge must not wait for the requests below.
       const { isComplete, restorable, damagedRunMs } = coverage;
@@ -157,11 +157,11 @@ export class Audit {
       this.coverage = branches ? { ...coverage, isInDoubt: true } : coverage;
       this.#notesAtMs = clock.monotonicMs() + notesEveryMs;
       this.#listAtMs = clock.monotonicMs() + listPauseMsOf(catalogs);
-      [this.#newestHistory, this.#segmentCount] = [catalogs[0]?.history, segmentCountOf(catalogs)];
+      [this.#newestTimeline, this.#segmentCount] = [catalogs[0]?.history, segmentCountOf(catalogs)];
       // Somebody empties the target. Shipping reports that with its next segment, so it is not called damage here.
       const hasBroken = this.#wasWhole && !isWhole(coverage) && catalogs.length > 0;
       this.#wasWhole = isWhole(coverage);
-      const isChosen = own?.notes.some((name) => name.startsWith(requestPrefix(history, 'default')));
+      const isChosen = own?.notes.some((name) => name.startsWith(requestPrefix(timeline, 'default')));
       const isLeft = isChosen ? 'chosen' : own && isSuspect(own) ? 'suspect' : overlaps ? 'overlap' : undefined;
       // The operator asks for a timeline that a clone has written to as well. Both would read the request and claim
       // the choice, so they must part first.
@@ -174,14 +174,14 @@ export class Audit {
   /** A clone stores one object and dies before its head. No head shows that, but a restore would read the object. */
   async #readLatest(): Promise<void> {
     const { target, clock, begunBases } = this.#context;
-    const [{ history, position }, nowMs] = [this.shipping, clock.monotonicMs()];
-    const { segments, bases, count } = await listLatest(target, history, this.#latest.revision);
+    const [{ timeline, position }, nowMs] = [this.shipping, clock.monotonicMs()];
+    const { segments, bases, count } = await listLatest(target, timeline, this.#latest.revision);
     // It was a segment in this timeline, which may now end with the clone's data. Shipping ends.
     await this.shipping.hasForeignSegment(segments);
     // It was a base backup, or the start of a new timeline. Only a listing tells those from a former leader's.
     const known = [...this.#latestBases, this.coverage.base?.parts.at(-1)];
     if (bases.some((name) => !known.includes(name) && !begunBases.has(parentOf(name)))) this.#listAtMs = 0;
-    if (await hasNextTimeline(target, this.#newestHistory ?? history)) this.#listAtMs = 0;
+    if (await hasNextTimeline(target, this.#newestTimeline ?? timeline)) this.#listAtMs = 0;
     this.#latestBases = bases;
     // It was a segment in the timeline of a cluster that the operator had rejected, which makes that a rival again.
     let othersCount = 0;
@@ -197,12 +197,12 @@ export class Audit {
   }
 
   /** A new segment in another timeline causes a listing, but only one: a head may have outlived its segment. */
-  #notice(history: History, runMs: number): void {
-    if (runMs > (this.#knownRunMs.get(history.id) ?? -1)) this.#listAtMs = 0;
-    this.#learn(history, runMs);
+  #notice(timeline: Timeline, runMs: number): void {
+    if (runMs > (this.#knownRunMs.get(timeline.id) ?? -1)) this.#listAtMs = 0;
+    this.#learn(timeline, runMs);
   }
 
-  #learn({ id }: History, runMs: number): void {
+  #learn({ id }: Timeline, runMs: number): void {
     this.#knownRunMs.set(id, Math.max(runMs, this.#knownRunMs.get(id) ?? 0));
   }
 }
@@ -234,9 +234,9 @@ function isUnproven(
 /** `shipped` must be from before the listing. */
 export function coverageOf(
   catalogs: readonly Catalog[],
-  shipped: Pick<Shipping, 'history' | 'position' | 'shippedBytes' | 'writer'>,
+  shipped: Pick<Shipping, 'timeline' | 'position' | 'shippedBytes' | 'writer'>,
 ): Coverage {
-  const own = catalogs.find(({ history }) => history.id === shipped.history.id);
+  const own = catalogs.find(({ history }) => history.id === shipped.timeline.id);
   const { notes = [], damaged = [] } = own ?? {};
   const last = own && windowsOf(own).at(-1);
   const base = last?.copies.at(-1);
@@ -258,7 +258,7 @@ export function coverageOf(
     shippedBytes: shipped.shippedBytes,
     hasNewDamage: damaged.some(({ runMs }) => runMs >= (base?.runMs ?? 0)),
     notes,
-    requests: notes.filter((name) => name.startsWith(requestPrefix(shipped.history, 'base'))),
+    requests: notes.filter((name) => name.startsWith(requestPrefix(shipped.timeline, 'base'))),
     sizeBytes: catalogs.reduce((sum, catalog) => sum + sizeOf(catalog), 0),
   };
 }

@@ -3,7 +3,7 @@ import { knownMilestones } from '../ancestry/own-timeline.ts';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { type Expired, expired, isEmpty, removeExpired } from '../catalog/expired.ts';
-import { type History, memberTagOf, tagDigits } from '../catalog/names.ts';
+import { memberTagOf, type Timeline, tagDigits } from '../catalog/names.ts';
 import { newestBranchesOf } from '../catalog/plan.ts';
 import { type Compression, zstd } from '../object/compression.ts';
 import type { EncryptionKey } from '../object/encryption-key.ts';
@@ -16,11 +16,11 @@ import { BaseBackups } from './base-backups.ts';
 import { beginShipping, rememberMilestones, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
 import { Job } from './job.ts';
 import { KnownTarget } from './known-target.ts';
-import { Marks } from './marks.ts';
 import { RivalWatch } from './rival-watch.ts';
 import { SavedPoint } from './saved-point.ts';
 import type { Shipping } from './shipping.ts';
 import { OutvotedError, Suspects } from './suspects.ts';
+import { TimeMarks } from './time-marks.ts';
 import type { WriterContext } from './writer-context.ts';
 import { type MemoryOptions, WriterMemory } from './writer-memory.ts';
 import { nextState, type RestartReason, restartReasons, type WriterEvent, type WriterState } from './writer-state.ts';
@@ -106,7 +106,7 @@ export class BackupWriter {
     const { host, isResponsible } = options;
     const writer = `${tag}${digits.slice(tagDigits)}`;
     const remembered = new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger, host);
-    const own = { tag, host, writer, begunBases: new Set<string>(), memory: remembered, marks: new Marks(clock) };
+    const own = { tag, host, writer, begunBases: new Set<string>(), memory: remembered, marks: new TimeMarks(clock) };
     this.#context = { source, target, clock, logger, isResponsible, format: { compression, random, key }, ...own };
     this.#context.memory.startAt(Math.max(source.step ?? 0, source.syncedStep ?? 0));
     this.#known = memory && new KnownTarget(memory, this.#context);
@@ -205,7 +205,7 @@ export class BackupWriter {
   }
 
   /** Does nothing if `audit` has ended already. */
-  #restart(audit: Audit | undefined, reason: RestartReason, newest?: History): void {
+  #restart(audit: Audit | undefined, reason: RestartReason, newest?: Timeline): void {
     if (audit === undefined || audit !== this.#audit) return;
     this.#step({ is: 'restart', reason, newest });
     // The next start finds out whether these two need another timeline, and reports that.
@@ -331,7 +331,7 @@ export class BackupWriter {
     if (reason !== undefined) this.#reportRestart(reason);
     // Only the audit records them, because it tells them from a former leader's timeline.
     this.#rivals.onListed(catalogs, shipping);
-    const own = catalogs.find(({ history }) => history.id === shipping.history.id);
+    const own = catalogs.find(({ history }) => history.id === shipping.timeline.id);
     // Only the audit reads the segments beside the branch.
     const unread = own && newestBranchesOf(own).strays.length > 0 ? { isListed: false, isInDoubt: true } : {};
     return this.#use(shipping, { ...coverageOf(catalogs, shipping), ...unread });
@@ -345,9 +345,9 @@ export class BackupWriter {
       if (audit !== this.#audit) return;
       if (finding === 'damaged') this.#reportRestart(finding);
       else if (finding !== undefined) this.#restart(audit, finding, catalogs[0]?.history);
-      const others = catalogs.filter(({ history }) => history.id !== shipping.history.id);
+      const others = catalogs.filter(({ history }) => history.id !== shipping.timeline.id);
       this.#endedBytes = endedBytesOf(others, clock.wallMs());
-      if (audit.isCovered) memory.update({ timelineId: shipping.history.id });
+      if (audit.isCovered) memory.update({ timelineId: shipping.timeline.id });
       if (audit !== this.#audit) return;
       const rivals = this.#rivals.onListed(catalogs, shipping);
       this.#findExpired(catalogs, shipping, rivals);
@@ -360,7 +360,7 @@ export class BackupWriter {
 
   /** That an earlier timeline was written beside this one shows only until the first objects of this one expire. */
   #recordRivals(catalogs: readonly Catalog[], shipping: Shipping, rivals: readonly Catalog[]): void {
-    const at = catalogs.findIndex(({ history, copies }) => history.id === shipping.history.id && copies.length > 0);
+    const at = catalogs.findIndex(({ history, copies }) => history.id === shipping.timeline.id && copies.length > 0);
     if (at >= 0)
       shipping.addRivals(rivals.filter((each) => catalogs.indexOf(each) > at).map(({ history }) => history.id));
   }
@@ -406,7 +406,7 @@ export class BackupWriter {
   }
 
   #findExpired(catalogs: readonly Catalog[], shipping: Shipping, rivals: readonly Catalog[]): void {
-    const now = { timelineId: shipping.history.id, runMs: shipping.runMs, wallMs: this.#options.clock.wallMs() };
+    const now = { timelineId: shipping.timeline.id, runMs: shipping.runMs, wallMs: this.#options.clock.wallMs() };
     const isInProgress = (name: string) => this.#bases.isInProgress(name);
     const found = expired(catalogs, { ...now, ...this.#limits, isInProgress, ownSegments: shipping.stored, rivals });
     this.#expired = isEmpty(found) && this.#jobs.expiry.problem === undefined ? undefined : found;

@@ -90,10 +90,10 @@ export class BaseBackups {
     marks.note(source);
     const times = { runMs: shipping.runMs, atMs: clock.wallMs(), keepMs: this.#options.keepMs };
     const facts = { position: { revision, step }, ...times, authRevision };
-    const note = unconfirmedNoteName(shipping.history, facts.runMs, writer);
+    const note = unconfirmedNoteName(shipping.timeline, facts.runMs, writer);
     this.#own = { note, replacements };
     const confirming = this.#ask(revision).catch(() => 'unknown');
-    const folder = baseFolder(shipping.history, facts, writer);
+    const folder = baseFolder(shipping.timeline, facts, writer);
     const names: string[] = [];
     let sizeBytes = 0;
     this.#context.begunBases.add(folder);
@@ -132,10 +132,10 @@ export class BaseBackups {
    * compacted its revision, it is confirmed from the newest one on. That of another database is replaced when a
    * majority is there.
    */
-  async confirm({ history }: Shipping, { base }: Coverage): Promise<boolean> {
+  async confirm({ timeline }: Shipping, { base }: Coverage): Promise<boolean> {
     const { source, target } = this.#context;
     if (base === undefined || this.wanted !== undefined) return false;
-    const note = unconfirmedNoteName(history, base.runMs, writerOfBase(base));
+    const note = unconfirmedNoteName(timeline, base.runMs, writerOfBase(base));
     const revision = base.revision > source.compactRevision ? base.revision : source.revision;
     if ((await this.#ask(revision)) === false) throw new OutvotedError(revision);
     if (note !== this.#own?.note || source.replacements !== this.#own.replacements) {
@@ -156,7 +156,7 @@ export class BaseBackups {
   }
 }
 
-/** Joins small chunks to blocks, and those to parts. */
+/** Gathers small chunks into blocks, and those into parts. */
 async function* inParts(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<{ blocks: Uint8Array[]; isLast: boolean }> {
   let [blocks, waiting, length]: [Uint8Array[], Uint8Array[], number] = [[], [], 0];
   for await (const chunk of chunks) {

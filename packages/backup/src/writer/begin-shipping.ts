@@ -15,12 +15,12 @@ import { ignoreUnlessMissing, ignoreUnreadable } from '../backup-error.ts';
 import { type Catalog, isSuspect, newestKnown, newestRunMs } from '../catalog/catalog.ts';
 import {
   chosenNoteName,
-  type History,
   isFormat1,
   memberTagOf,
   newTimeline,
   notesPrefix,
   numberOf,
+  type Timeline,
 } from '../catalog/names.ts';
 import { reportDamage } from '../catalog/notes.ts';
 import { currentTimelines } from '../catalog/spans.ts';
@@ -45,11 +45,11 @@ export interface Begun {
 
 /** A timeline that the writer has left. It continues only later ones. */
 export interface Left extends Pick<Lineage, 'restoredFrom'> {
-  readonly history: History;
+  readonly timeline: Timeline;
   /** Whether it did so because another cluster has written to it. */
   readonly isForked: boolean;
-  /** The timeline whose cluster an operator has chosen over `history` and all before it. */
-  readonly asked?: History;
+  /** The timeline whose cluster an operator has chosen over `timeline` and all before it. */
+  readonly asked?: Timeline;
   /** How often in a row it has left one because another timeline overlapped with it. */
   readonly overlaps?: number;
 }
@@ -67,24 +67,24 @@ export async function beginShipping(
   const end = await findOwnTimeline(later, context, continues);
   const hasSuspects = end !== undefined && isSuspect(end.catalog);
   if (end?.summary !== undefined && !hasSuspects) {
-    await reportDamage(target, end.history, end.damaged).catch(() => {});
+    await reportDamage(target, end.timeline, end.damaged).catch(() => {});
     return { shipping: shippingAfter(context, end, runMs) };
   }
   const [newest] = catalogs;
   const number = (newest === undefined ? 0 : numberOf(newest.history)) + 1;
   const random = Buffer.from(format.random.bytes(4)).toString('hex');
-  const history = newTimeline(source.clusterId, number, clock.wallMs(), random);
+  const timeline = newTimeline(source.clusterId, number, clock.wallMs(), random);
   // The operator has not seen a timeline that was begun since.
-  const asked = left?.history.id === newest?.history.id ? left?.asked : undefined;
-  if (asked) await target.put(chosenNoteName(asked, history), new Uint8Array(0));
+  const asked = left?.timeline.id === newest?.history.id ? left?.asked : undefined;
+  if (asked) await target.put(chosenNoteName(asked, timeline), new Uint8Array(0));
   const lineage: Lineage = asked
-    ? { rivals: [], chosen: history.id }
+    ? { rivals: [], chosen: timeline.id }
     : await lineageOf(context, catalogs, end, left, mayWait);
   const before = lineage.restoredFrom ?? left?.restoredFrom;
   // The operator has also chosen it over what the clusters that it was restored from have written so far.
   const restoredFrom =
-    asked && before ? Object.fromEntries(Object.keys(before).map((id) => [id, history.begunMs])) : before;
-  const shipping = await shippingFromNow(context, { history, runMs, tail: { ...lineage, restoredFrom } });
+    asked && before ? Object.fromEntries(Object.keys(before).map((id) => [id, timeline.begunMs])) : before;
+  const shipping = await shippingFromNow(context, { timeline, runMs, tail: { ...lineage, restoredFrom } });
   // Nothing proves whose an empty base backup is. The writes between it and the next one cannot be restored.
   const leavesGap = newest !== undefined && newest.copies.length > 0 && shipping.position.revision > 1;
   const isUnrelated = end === undefined && newest !== undefined && (leavesGap || newestKnown(newest).end.revision > 1);
@@ -100,15 +100,15 @@ export async function shippingFromHead(
   left: Left | undefined,
 ): Promise<{ readonly shipping: Shipping; readonly isCovered: boolean } | undefined> {
   let runMs = 0;
-  for await (const { history, segment, isCovered } of readHeads(context, context.source.clusterId)) {
+  for await (const { timeline, segment, isCovered } of readHeads(context, context.source.clusterId)) {
     runMs = Math.max(runMs, segment.runMs);
-    const end = await readSegmentEnd(history, segment, context).catch(ignoreUnreadable);
-    if (end === undefined || !isLater(history, left)) return undefined;
+    const end = await readSegmentEnd(timeline, segment, context).catch(ignoreUnreadable);
+    if (end === undefined || !isLater(timeline, left)) return undefined;
     if (!(await continues(context, end))) continue;
     // The source may be a clone with a timeline of its own, unless it remembers this one.
-    if (end.summary?.chosen !== undefined && context.memory.value.timelineId !== history.id) return undefined;
-    const notes = (await context.target.list(notesPrefix(history))).map(({ name }) => name);
-    if (isSuspect({ history, notes })) return undefined;
+    if (end.summary?.chosen !== undefined && context.memory.value.timelineId !== timeline.id) return undefined;
+    const notes = (await context.target.list(notesPrefix(timeline))).map(({ name }) => name);
+    if (isSuspect({ history: timeline, notes })) return undefined;
     return { shipping: shippingAfter(context, end, runMs), isCovered: isCovered && notes.length === 0 };
   }
   return undefined;
@@ -117,7 +117,7 @@ export async function shippingFromHead(
 /** Ships what follows the source's newest position. None of it can be restored until there is a base backup. */
 export async function shippingFromNow(
   context: WriterContext,
-  { history, runMs, tail: before }: Pick<Shipping, 'history' | 'runMs'> & { readonly tail: Lineage },
+  { timeline, runMs, tail: before }: Pick<Shipping, 'timeline' | 'runMs'> & { readonly tail: Lineage },
 ): Promise<Shipping> {
   const { source } = context;
   const view = await source.open();
@@ -126,30 +126,30 @@ export async function shippingFromNow(
   const tail = { end: { revision, step }, compactRevision, hasState: true, authRevision: source.authRevision ?? 0 };
   const { rivals, chosen, restoredFrom } = before;
   const first = { ...tail, rivals, chosen, restoredFrom, mark: undefined, lastRecord: undefined };
-  return new Shipping(context, { history, runMs, tail: first, last: undefined });
+  return new Shipping(context, { timeline, runMs, tail: first, last: undefined });
 }
 
 function shippingAfter(context: WriterContext, end: SegmentEnd, runMs: number): Shipping {
-  const { history, segment, summary, lastRecord } = end;
+  const { timeline, segment, summary, lastRecord } = end;
   assert(summary !== undefined, 'only a timeline of format 2 is continued');
   const { source, memory } = context;
   const isBehind = source.step !== undefined && source.revision < segment.end.revision;
   assert(
-    history.clusterId === source.clusterId && !isBehind,
+    timeline.clusterId === source.clusterId && !isBehind,
     'one cluster: a member has the timeline that it continues',
   );
   void rememberMilestones(context, summary.milestones);
   const tail = tailOf(summary, lastRecord, segment.authRevision);
   // The same last record says nothing about users, roles and leases. The log proves that they are the source's. Under
-  // load it reaches back only a moment, and the member must have found the timeline to be its own before.
-  const isRemembered = memory.value.timelineId === history.id && !memory.hasMoved;
+  // load it keeps only a few seconds, so the member must have found the timeline to be its own before.
+  const isRemembered = memory.value.timelineId === timeline.id && !memory.hasMoved;
   const isProven = tail.stamp ? (source.hasApplied?.(tail.stamp) ?? isRemembered) : source.stamp?.() === undefined;
   const hasState = tail.hasState && isProven;
-  return new Shipping(context, { history, runMs, tail: { ...tail, hasState }, last: segment });
+  return new Shipping(context, { timeline, runMs, tail: { ...tail, hasState }, last: segment });
 }
 
-function isLater(history: History, than: Left | undefined): boolean {
-  return than === undefined || numberOf(history) > numberOf(than.history);
+function isLater(timeline: Timeline, than: Left | undefined): boolean {
+  return than === undefined || numberOf(timeline) > numberOf(than.timeline);
 }
 
 /** Adds those that the source has seen, and those of a segment that it continues. */
@@ -170,9 +170,9 @@ export async function overlapsWithItself(
   shipping: Shipping,
   left: Left | undefined,
 ): Promise<boolean | undefined> {
-  const { history, tail, hasStored } = shipping;
+  const { timeline, tail, hasStored } = shipping;
   const settled = (left?.overlaps ?? overlapsMax) < overlapsMax ? undefined : left;
-  const others = currentTimelines(catalogs).filter((each) => each.history.id !== history.id);
+  const others = currentTimelines(catalogs).filter((each) => each.history.id !== timeline.id);
   if (!hasStored || !others.some((each) => isLater(each.history, settled))) return false;
   for (const catalog of others) {
     const end = await readEnd(catalog, context).catch(ignoreUnreadable);
@@ -208,7 +208,7 @@ async function lineageOf(
   mayWait: boolean,
 ): Promise<Lineage> {
   const restorable = catalogs.filter((each) => each.copies.length > 0 || each === own?.catalog);
-  const forkedId = catalogs.find(({ history }) => left?.isForked && history.id === left.history.id)?.history.id;
+  const forkedId = catalogs.find(({ history }) => left?.isForked && history.id === left.timeline.id)?.history.id;
   if (forkedId === undefined && (await isNewlyRestored(context, restorable))) {
     const before = (restorable[0] && (await readAnyEnd(context, restorable[0])))?.summary?.restoredFrom;
     return { rivals: [], restoredFrom: { ...before, ...(await context.memory.restoredFrom(context.clock.wallMs())) } };

@@ -8,7 +8,7 @@ import type { BackupWriter } from './backup-writer.ts';
 
 const second = 1000;
 
-/** A cluster whose members remember the place, and a function that writes for some seconds while one of them leads. */
+/** A cluster whose members remember the target, and a function that writes for some seconds while one of them leads. */
 async function rememberingCluster() {
   const cluster = await SmallCluster.create();
   const { clock, disk, store } = cluster;
@@ -85,7 +85,7 @@ it('a member whose folder is not the one of the leader says so', async () => {
   ]);
 });
 
-it('backups begin anew in a folder that was emptied if somebody allows it, and only once', async () => {
+it('backups start over in a folder that was emptied if somebody allows it, and only once', async () => {
   const { disk, store, start, write, reached, cluster } = await rememberingCluster();
   const writer = start(0);
   await write(20);

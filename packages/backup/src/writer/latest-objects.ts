@@ -1,5 +1,5 @@
 import type { Segment } from '../catalog/catalog.ts';
-import { firstNameAt, type History, nextTimelinePrefix, parseName } from '../catalog/names.ts';
+import { firstNameAt, nextTimelinePrefix, parseName, type Timeline } from '../catalog/names.ts';
 import { comparePositions } from '../catalog/position.ts';
 import { type BackupTarget, pagesOf } from '../target/backup-target.ts';
 
@@ -14,11 +14,11 @@ export interface LatestObjects {
 }
 
 /** Lists only the end of a timeline. A clone that has died before it stored the head shows nowhere else. */
-export async function listLatest(target: BackupTarget, history: History, revision: number): Promise<LatestObjects> {
+export async function listLatest(target: BackupTarget, timeline: Timeline, revision: number): Promise<LatestObjects> {
   const [segments, bases]: [Segment[], string[]] = [[], []];
   let count = 0;
   for (const folder of ['bases', 'segments'] as const) {
-    const after = firstNameAt(history, folder, revision);
+    const after = firstNameAt(timeline, folder, revision);
     for await (const page of pagesOf(target, after.slice(0, after.lastIndexOf('/') + 1), after)) {
       for (const object of page.filter(({ name }) => name > after)) {
         const parsed = parseName(object.name);
@@ -32,8 +32,8 @@ export async function listLatest(target: BackupTarget, history: History, revisio
 }
 
 /** Whether a timeline has been begun after this one, even if it has no head. */
-export async function hasNextTimeline(target: BackupTarget, history: History): Promise<boolean> {
-  for await (const page of pagesOf(target, nextTimelinePrefix(history)))
+export async function hasNextTimeline(target: BackupTarget, timeline: Timeline): Promise<boolean> {
+  for await (const page of pagesOf(target, nextTimelinePrefix(timeline)))
     if (page.some(({ name }) => parseName(name))) return true;
   return false;
 }

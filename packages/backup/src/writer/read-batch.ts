@@ -6,7 +6,7 @@ import { isBefore, type Position } from '../catalog/position.ts';
 import { addPosition, type BackupEntry, EntryBlocks, entryKind, lastRecordIn } from '../object/entry.ts';
 import type { Compaction, Summary, TimeMark } from '../object/segment.ts';
 import type { BackupSource, SourceView } from '../source/backup-source.ts';
-import type { Marks } from './marks.ts';
+import type { TimeMarks } from './time-marks.ts';
 
 /** The end of what is stored, as far as the next segment depends on it. */
 export interface Tail extends Lineage, Pick<Summary, 'end' | 'stamp' | 'stateHash'> {
@@ -29,7 +29,11 @@ export interface Batch {
 }
 
 /** Reads the changes after what is stored, as many as fit into a segment, or says why there are none to read. */
-export async function readBatch(source: BackupSource, marks: Marks, tail: Tail): Promise<Batch | 'lost' | 'diverged'> {
+export async function readBatch(
+  source: BackupSource,
+  marks: TimeMarks,
+  tail: Tail,
+): Promise<Batch | 'lost' | 'diverged'> {
   const start = tail.end;
   const hasAllChanges = () => tail.hasState && source.hasStateAfter?.(start) === true;
   const isExact = hasAllChanges();

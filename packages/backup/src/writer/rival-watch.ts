@@ -8,7 +8,7 @@ import type { WriterContext } from './writer-context.ts';
 
 const hourMs = 3600_000;
 
-type Own = Pick<Shipping, 'history' | 'tail'>;
+type Own = Pick<Shipping, 'timeline' | 'tail'>;
 
 /** Tells a writer what other clusters have in the target, and whether they keep a restore from taking its timeline. */
 export class RivalWatch {
@@ -44,7 +44,7 @@ export class RivalWatch {
 
   /** Returns the rivals among the timelines of the cluster's id. */
   onListed(catalogs: readonly Catalog[], own: Own): readonly Catalog[] {
-    const catalog = catalogs.find(({ history }) => history.id === own.history.id);
+    const catalog = catalogs.find(({ history }) => history.id === own.timeline.id);
     const descent = { ...own.tail, isPolled: this.#context.source.step === undefined };
     const rivals = catalog ? rivalsOf(catalog, catalog.changes.length > 0 ? descent : undefined, catalogs) : [];
     // Without a base backup, the gauge counts anyway.
@@ -75,7 +75,7 @@ export class RivalWatch {
       const lateMs = rivals.length > 0 ? soonMs : gone.length < others.length ? running.soonMs : running.lateMs;
       this.#survey = { abandonedBytes: endedBytesOf(gone.flat(), clock.wallMs()), soonMs, lateMs };
       const problem = 'the cluster that this one was restored from has written since, so a restore needs --cluster';
-      this.#report('predecessors', rivals.length, own, own.history.begunMs, problem);
+      this.#report('predecessors', rivals.length, own, own.timeline.begunMs, problem);
     };
     readOutlines(target, undefined, clock).then(onListed, (error) => {
       const soonMs = clock.monotonicMs() + endedMsMin;
@@ -88,7 +88,7 @@ export class RivalWatch {
     const { clock, logger, target } = this.#context;
     // Each leader counts from the same time, unless the clock that named the timeline was ahead.
     if (this.count === 0) this.#sinceMs = clock.monotonicMs() - Math.max(1, clock.wallMs() - sinceWallMs);
-    const advice = adviceOf({ key: 'backup-rivals/choose', timeline: shortIdOf(own.history) });
+    const advice = adviceOf({ key: 'backup-rivals/choose', timeline: shortIdOf(own.timeline) });
     if (count > this.#counts[kind]) logger.warn(problem, { 'backup-to': target.url, 'what-to-do': advice });
     this.#counts[kind] = count;
   }

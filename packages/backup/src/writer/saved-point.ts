@@ -91,10 +91,10 @@ export class SavedPoint {
     const isOwn = (head: Head | undefined): head is Head => {
       if (!head?.isCovered || head.stamp === undefined) return false;
       const isInLog = context.source.hasApplied?.(head.stamp);
-      // Under load, the log reaches back only a moment.
-      if (!(isInLog ?? head.history.id === context.memory.value.timelineId)) return false;
-      this.#headName = headName(head.history);
-      if (isInLog) context.memory.update({ timelineId: head.history.id });
+      // Under load, the log keeps only the last few seconds.
+      if (!(isInLog ?? head.timeline.id === context.memory.value.timelineId)) return false;
+      this.#headName = headName(head.timeline);
+      if (isInLog) context.memory.update({ timelineId: head.timeline.id });
       this.#learn(head.segment.end);
       return true;
     };
@@ -104,7 +104,7 @@ export class SavedPoint {
     for await (const head of readHeads(context, context.source.clusterId)) {
       // An entry that this member has not reached yet contradicts nothing.
       const stamp = head.stamp && head.stamp.index <= (context.source.step ?? 0) ? head.stamp : undefined;
-      if (stamp && context.source.hasApplied?.(stamp) === false) foreign.add(head.history.id);
+      if (stamp && context.source.hasApplied?.(stamp) === false) foreign.add(head.timeline.id);
       else if (isOwn(head)) break;
     }
     if (this.#ageMs < patienceMs || context.clock.monotonicMs() < this.#listAtMs) return false;
@@ -131,7 +131,7 @@ export class SavedPoint {
     const { marks, isResponsible } = this.#context;
     if (isResponsible() || isBefore(position, this.#position)) return;
     const sinceMs = marks.firstSeenAfter(position);
-    // Marks reach back only some minutes.
+    // Time marks reach back only some minutes.
     if (sinceMs === undefined || isBefore(this.#position, position)) this.set(position, sinceMs);
   }
 

@@ -4,7 +4,7 @@ import { readSegmentEnd, relationTo } from '../ancestry/own-timeline.ts';
 import { ignoreUnreadable } from '../backup-error.ts';
 import { type Catalog, newestRunMs, readOutlines, type Segment } from '../catalog/catalog.ts';
 import type { BaseBackup } from '../catalog/listed-bases.ts';
-import { type History, headName, type SegmentFacts, segmentName, writerOfBase } from '../catalog/names.ts';
+import { headName, type SegmentFacts, segmentName, type Timeline, writerOfBase } from '../catalog/names.ts';
 import { comparePositions, isBefore, type Position } from '../catalog/position.ts';
 import { encodeObject } from '../object/encoding.ts';
 import { EntryBlocks } from '../object/entry.ts';
@@ -20,7 +20,7 @@ const idleMsMax = 30_000;
 
 /** Where shipping begins. */
 export interface ShippingStart {
-  readonly history: History;
+  readonly timeline: Timeline;
   readonly tail: Tail;
   /** For how long writers have run so far. */
   readonly runMs: number;
@@ -49,7 +49,7 @@ interface Listing {
   /** What would make a restore ask: a clone's objects, or segments that the next base backup makes irrelevant. */
   readonly branches: 'forked' | 'stray' | undefined;
   /** As of before the listing. */
-  readonly shipped: Pick<Shipping, 'history' | 'position' | 'shippedBytes' | 'writer'>;
+  readonly shipped: Pick<Shipping, 'timeline' | 'position' | 'shippedBytes' | 'writer'>;
 }
 
 interface Encoded {
@@ -60,7 +60,7 @@ interface Encoded {
 
 /** Ships changes to a timeline without a gap, from the time that a member begins to until another one does. */
 export class Shipping {
-  readonly history: History;
+  readonly timeline: Timeline;
   /** Segments that end after this position are compared with the source, if other writers have stored them. */
   readonly since: Position;
   readonly #context: WriterContext;
@@ -89,9 +89,9 @@ export class Shipping {
   /** The clock's era before the small segments. */
   #eraBefore: number;
 
-  constructor(context: WriterContext, { history, tail, runMs, last }: ShippingStart) {
+  constructor(context: WriterContext, { timeline, tail, runMs, last }: ShippingStart) {
     this.#context = context;
-    this.history = history;
+    this.timeline = timeline;
     this.#tail = tail;
     this.#lastName = last?.name;
     this.#announcedName = last?.name;
@@ -199,12 +199,12 @@ export class Shipping {
     this.#isListing = true;
     try {
       await this.#merging;
-      const { history, position, shippedBytes, writer } = this;
+      const { timeline, position, shippedBytes, writer } = this;
       const catalogs = await readOutlines(target, source.clusterId, clock);
-      const own = catalogs.find((each) => each.history.id === history.id);
+      const own = catalogs.find((each) => each.history.id === timeline.id);
       const branches = await this.#compareWith(own);
       if (isFirst || branches) this.#runOffsetMs += Math.max(0, newestRunMs(catalogs) - this.runMs);
-      return { catalogs, own, branches, shipped: { history, position, shippedBytes, writer } };
+      return { catalogs, own, branches, shipped: { timeline, position, shippedBytes, writer } };
     } finally {
       this.#isListing = false;
     }
@@ -262,7 +262,7 @@ export class Shipping {
 
   /** A clone of a running machine has even the same writer's id, so only the content tells. */
   async #hasForeignHead(): Promise<boolean> {
-    const head = await readHead(this.#context, headName(this.history));
+    const head = await readHead(this.#context, headName(this.timeline));
     if (head === undefined || head.name === this.#announcedName || head.name === this.#lastName) return false;
     const isApplied = head.stamp && this.#context.source.hasApplied?.(head.stamp);
     return (!isApplied || this.#isAhead(head.segment)) && this.#isForeign(head.segment);
@@ -278,7 +278,7 @@ export class Shipping {
     const { isResponsible } = this.#context;
     // A member that no longer leads may never apply what the next leader stores.
     if (this.#compared.get(segment.writer) === segment.name || !isResponsible()) return false;
-    const end = await readSegmentEnd(this.history, segment, this.#context).catch(ignoreUnreadable);
+    const end = await readSegmentEnd(this.timeline, segment, this.#context).catch(ignoreUnreadable);
     const relation = end && (await relationTo(this.#context, end));
     // The source has caught up before a segment is called related.
     const isAhead = relation === 'related' && this.#isAhead(segment);
@@ -296,7 +296,7 @@ export class Shipping {
     if (name === undefined || this.#announcing !== undefined) return;
     const head: StoredHead = { name, stamp, isCovered: isCovered() };
     this.#announcing = encodeObject([Buffer.from(JSON.stringify(head))], this.#context.format)
-      .then((object) => this.#context.target.put(headName(this.history), object))
+      .then((object) => this.#context.target.put(headName(this.timeline), object))
       .then(() => {
         this.#announcedName = name;
       })
@@ -315,9 +315,9 @@ export class Shipping {
     const [fromMs, mostMs] = [times.reduce((a, b) => Math.min(a, b)), times.reduce((a, b) => Math.max(a, b))];
     const [toMs, rawBytes] = [times.at(-1) ?? 0, blocks.reduce((sum, { length }) => sum + length, 0)];
     const facts = { ...range, kind, writer, authRevision: tail.authRevision, fromMs, mostMs, toMs, rawBytes };
-    const first: Summary = { ...summary, timelineId: this.history.id, host, milestones: memory.value.milestones };
+    const first: Summary = { ...summary, timelineId: this.timeline.id, host, milestones: memory.value.milestones };
     const content = await encodeObject([Buffer.from(JSON.stringify(first)), ...blocks], format);
-    const name = segmentName(this.history, facts, content.length);
+    const name = segmentName(this.timeline, facts, content.length);
     this.#stored.set(name, facts.runMs);
     return { name, content, facts };
   }
@@ -333,13 +333,13 @@ export class Shipping {
     if (this.#isListing && rawBytes < mergeBytesMax) return;
     this.#small = [];
     // Names show when the clock was set, and which base backup has the users of a polled cluster.
-    const areAlike = small.every(
+    const areMergeable = small.every(
       ({ facts }) => facts.era === this.#eraBefore && facts.authRevision === first.facts.authRevision,
     );
     this.#eraBefore = last.facts.era;
     // Two that fill a segment are not worth compressing and storing everything a second time.
     const countMin = rawBytes < mergeBytesMax ? 2 : 3;
-    if (small.length < countMin || this.#isListing || !areAlike) return;
+    if (small.length < countMin || this.#isListing || !areMergeable) return;
     try {
       const others = small.slice(1).map(({ batch }) => batch);
       const { name, content } = await this.#encode(mergedBatch(first.batch, others));

@@ -13,7 +13,7 @@ export class OutvotedError extends BackupError {
   }
 }
 
-/** Follows which members turn out to differ from the others, and marks what they have written. */
+/** Follows which members turn out to differ from the others, and leaves notes in their timelines. */
 export class Suspects {
   readonly #context: WriterContext;
   #reported: readonly string[] = [];

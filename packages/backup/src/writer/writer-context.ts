@@ -2,7 +2,7 @@ import type { Clock, Logger } from '@quorate/ports';
 import type { ObjectFormat } from '../object/encoding.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import type { Marks } from './marks.ts';
+import type { TimeMarks } from './time-marks.ts';
 import type { WriterMemory } from './writer-memory.ts';
 
 /** What all jobs of a writer work with. */
@@ -10,7 +10,7 @@ export interface WriterContext {
   readonly source: BackupSource;
   readonly target: BackupTarget;
   readonly format: ObjectFormat;
-  readonly marks: Marks;
+  readonly marks: TimeMarks;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly memory: WriterMemory;

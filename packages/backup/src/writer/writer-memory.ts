@@ -46,10 +46,10 @@ export class WriterMemory {
     this.isDurable = disk !== undefined;
     this.#options = options;
     // Docker names each new container with 12 random digits.
-    const place = host?.replace(/^[\da-f]{12}:/, ':');
+    const stableHost = host?.replace(/^[\da-f]{12}:/, ':');
     let storedHost: string | undefined;
     this.#write = async () => {
-      const content = JSON.stringify({ owner, place: this.hasMoved ? storedHost : place, value: this.value });
+      const content = JSON.stringify({ owner, place: this.hasMoved ? storedHost : stableHost, value: this.value });
       if (disk === undefined) return;
       await writeDurably(disk, parentOf(path), path, Buffer.from(content)).catch((error) =>
         logger.warn('cannot record the state of the backups', { path, error }),
@@ -60,7 +60,7 @@ export class WriterMemory {
       if (stored?.owner !== owner) return;
       this.value = { ...stored.value, ...this.value };
       storedHost = stored.place;
-      this.hasMoved = storedHost !== undefined && storedHost !== place;
+      this.hasMoved = storedHost !== undefined && storedHost !== stableHost;
     };
     this.settled = read().catch(() => {});
   }

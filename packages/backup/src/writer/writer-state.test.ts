@@ -3,14 +3,14 @@ import { newTimeline } from '../catalog/names.ts';
 import type { Audit } from './audit.ts';
 import { nextState, type WriterEvent, type WriterState } from './writer-state.ts';
 
-const history = newTimeline('0'.repeat(16), 1, 0, '0'.repeat(8));
-const begun: WriterEvent = { is: 'begun', audit: { shipping: { history, tail: {} } } as Audit };
+const timeline = newTimeline('0'.repeat(16), 1, 0, '0'.repeat(8));
+const begun: WriterEvent = { is: 'begun', audit: { shipping: { timeline, tail: {} } } as Audit };
 const [elected, deposed] = [{ is: 'elected' }, { is: 'deposed' }] as const;
 const after = (...events: WriterEvent[]) => events.reduce<WriterState>(nextState, { is: 'following', left: undefined });
 
 it('a writer remembers the timeline that it has left while it follows', () => {
   const state = after(elected, begun, { is: 'restart', reason: 'forked' }, deposed, elected);
-  expect(state).toMatchObject({ is: 'starting', left: { history, isForked: true } });
+  expect(state).toMatchObject({ is: 'starting', left: { timeline, isForked: true } });
   expect(() => nextState(state, begun)).toThrow('never returns');
 });
 

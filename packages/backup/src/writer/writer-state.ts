@@ -1,7 +1,7 @@
 // following --elected--> starting --begun--> shipping --restart--> starting; `deposed` leads back to following.
 
 import { assert } from '@quorate/ports';
-import type { History } from '../catalog/names.ts';
+import type { Timeline } from '../catalog/names.ts';
 import type { Audit, Finding } from './audit.ts';
 import type { Left } from './begin-shipping.ts';
 import type { ShipResult } from './shipping.ts';
@@ -18,15 +18,15 @@ export type WriterEvent =
   | { readonly is: 'elected' | 'deposed' }
   | { readonly is: 'begun'; readonly audit: Audit }
   /** `newest` is the cluster's newest timeline, if a listing is the cause. */
-  | { readonly is: 'restart'; readonly reason: RestartReason; readonly newest?: History | undefined };
+  | { readonly is: 'restart'; readonly reason: RestartReason; readonly newest?: Timeline | undefined };
 
 /** The only way in which a writer's state changes. */
 export function nextState(state: WriterState, event: WriterEvent): WriterState {
   const { left } = state;
   if (event.is === 'begun') {
-    const { history } = event.audit.shipping;
+    const { timeline } = event.audit.shipping;
     assert(state.is === 'starting', 'a writer ships to one timeline at a time, and only while it is responsible');
-    assert(!left?.isForked || left.history.id !== history.id, 'one cluster: a writer never returns to a clone');
+    assert(!left?.isForked || left.timeline.id !== timeline.id, 'one cluster: a writer never returns to a clone');
     return { is: 'shipping', audit: event.audit, left };
   }
   if (event.is !== 'restart') {
@@ -34,11 +34,11 @@ export function nextState(state: WriterState, event: WriterEvent): WriterState {
     return { is: event.is === 'elected' ? 'starting' : 'following', left };
   }
   assert(state.is === 'shipping', 'only a writer that ships restarts');
-  const { history, tail } = state.audit.shipping;
-  const base = { history: event.newest ?? history, isForked: false, restoredFrom: tail.restoredFrom };
+  const { timeline, tail } = state.audit.shipping;
+  const base = { timeline: event.newest ?? timeline, isForked: false, restoredFrom: tail.restoredFrom };
   const leaving: Partial<Record<RestartReason, Left>> = {
-    forked: { ...base, history, isForked: true },
-    chosen: { ...base, asked: history },
+    forked: { ...base, timeline, isForked: true },
+    chosen: { ...base, asked: timeline },
     overlap: { ...base, overlaps: (left?.overlaps ?? 0) + 1 },
   };
   return { is: 'starting', left: leaving[event.reason] ?? left };

@@ -98,14 +98,14 @@ export const backupMutants: readonly Mutant[] = [
   mutant(
     'backup-restores-the-empty-cluster',
     'after a lost disk, a restore takes the cluster that began empty',
-    ['restore/moment', 'if (rivals.length > 0) throw', 'if (false) throw'],
+    ['restore/find-point', 'if (rivals.length > 0) throw', 'if (false) throw'],
     days,
     'a lost disk makes the operator choose',
   ),
   mutant(
     'backup-forgets-the-choice',
     'a clone that still runs takes the place of the cluster that an operator has made the default',
-    ['writer/begin-shipping', '{ rivals: [], chosen: history.id }', '{ rivals: [] }'],
+    ['writer/begin-shipping', '{ rivals: [], chosen: timeline.id }', '{ rivals: [] }'],
     days,
     'the newest state is restored',
   ),
@@ -119,7 +119,7 @@ export const backupMutants: readonly Mutant[] = [
   mutant(
     'backup-trusts-a-listing',
     'a restore gives old data because segments were merged during its listing',
-    ['restore/moment', '.runMs) heads.push(head);', '.runMs) break;'],
+    ['restore/find-point', '.runMs) heads.push(head);', '.runMs) break;'],
     days,
     'a recovery point has its keys',
     'the gauge is true',

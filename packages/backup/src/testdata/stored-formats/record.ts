@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
-import type { Moment } from '../../restore/moment.ts';
+import type { PointQuery } from '../../restore/find-point.ts';
 import { contentOf, keyFile, type StoredBackup } from './stored-backup.ts';
 
 // Records twelve minutes of a member's backups for `stored-formats.test.ts`, once plain and once encrypted. The member,
@@ -59,7 +59,7 @@ async function record(name: string, key: unknown): Promise<StoredBackup> {
     () => ask('leaseRevoke', 'LeaseRevokeRequest', { id: 1001n }),
     () => ask('authRoleAdd', 'AuthRoleAddRequest', { name: 'late' }),
   ];
-  const moments: Moment[] = [{}];
+  const moments: PointQuery[] = [{}];
   for (const [minute, step] of steps.entries()) {
     await leader.put(`k${minute % 3}`, `${minute}`);
     await clock.advance(20_000);

@@ -1,17 +1,17 @@
 import type { Database } from '@quorate/bbolt';
 import { isTombstoneKey, KeyValue, mainOf } from '@quorate/protocol';
-import type { Moment } from '../../restore/moment.ts';
+import type { PointQuery } from '../../restore/find-point.ts';
 
 /** The key file of the encrypted recording. */
 export const keyFile: Uint8Array = Buffer.from('2a'.repeat(32));
 
-/** What `FORMAT.json` says about `FORMAT-plain.br` and `FORMAT-encrypted.br`, which have the same history. */
+/** What `FORMAT.json` says about `FORMAT-plain.br` and `FORMAT-encrypted.br`, which have the same changes. */
 export interface StoredBackup {
   readonly commit: string;
   /** The wall clock when the recording ended. */
   readonly endMs: number;
   /** What that commit itself restored. */
-  readonly restores: readonly { readonly moment: Moment; readonly revision: number; readonly content: string }[];
+  readonly restores: readonly { readonly moment: PointQuery; readonly revision: number; readonly content: string }[];
 }
 
 /** The live keys, users, roles and leases of a database, and how far it is compacted. */

@@ -21,7 +21,7 @@ import type { ReadFormat } from '../object/encoding.ts';
 import { type Head, readHeads } from '../object/head.ts';
 import { type Reading, SegmentReader } from '../object/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import type { FoundMoment } from './found-moment.ts';
+import type { FoundPoint } from './found-point.ts';
 import { pointsAt } from './point-at-time.ts';
 import { hostText, newestChoiceIn, otherChoicesIn, requireOneBranch, rivalTimelines } from './rivals.ts';
 
@@ -33,7 +33,7 @@ const listingsMax = 3;
 const emptyCatalog = { copies: [], changes: [], checks: [], unfinished: [], damaged: [], notes: [] };
 
 /** Which state to restore. Without a recovery point, a time or a revision, the newest. */
-export interface Moment {
+export interface PointQuery {
   /** The id of a recovery point, as a restore returns it. It always gives the same data. */
   readonly point?: string;
   /** Milliseconds since the Unix epoch. */
@@ -52,9 +52,9 @@ export interface Moment {
  * Finds what has to be read for a recovery point. Rejects with `unreachable`, and says what is there; with `ambiguous`,
  * and names the choices; or with `damaged` if the newest known write cannot be restored.
  */
-export async function findMoment(target: BackupTarget, format: ReadFormat, moment: Moment): Promise<FoundMoment> {
+export async function findMoment(target: BackupTarget, format: ReadFormat, query: PointQuery): Promise<FoundPoint> {
   const reading = { target, format };
-  return findPointIn(await listUpToHeads(() => readCatalogs(target), reading), reading, moment);
+  return findPointIn(await listUpToHeads(() => readCatalogs(target), reading), reading, query);
 }
 
 /**
@@ -69,13 +69,13 @@ export async function listUpToHeads(
   const heads: Head[] = [];
   for (const newest of byCluster(catalogs).flatMap((own) => own.slice(0, 1))) {
     for await (const head of readHeads(reading, newest.history.clusterId)) {
-      if (numberOf(head.history) < numberOf(newest.history)) break;
+      if (numberOf(head.timeline) < numberOf(newest.history)) break;
       // The head of a timeline that was deleted by hand counts only until another one is written.
-      if (head.history.id === newest.history.id || head.segment.runMs > newestKnown(newest).runMs) heads.push(head);
+      if (head.timeline.id === newest.history.id || head.segment.runMs > newestKnown(newest).runMs) heads.push(head);
     }
   }
-  const catalogOf = ({ history }: Head): Catalog =>
-    catalogs.find((each) => each.history.id === history.id) ?? { ...emptyCatalog, history };
+  const catalogOf = ({ timeline }: Head): Catalog =>
+    catalogs.find((each) => each.history.id === timeline.id) ?? { ...emptyCatalog, history: timeline };
   const isShort = (head: Head, catalog = catalogOf(head), { end, runMs } = head.segment) =>
     isBefore(windowsOf(catalog).at(-1)?.to ?? end, end) || !catalog.changes.some((each) => each.runMs >= runMs);
   for (let count = 1; count < listingsMax && heads.some((head) => isShort(head)); count++) catalogs = await list();
@@ -109,11 +109,15 @@ function hasBase(catalogs: readonly Catalog[]): boolean {
 }
 
 /** Finds a recovery point in a listing of the target. */
-export async function findPointIn(listed: readonly Catalog[], reading: Reading, moment: Moment): Promise<FoundMoment> {
+export async function findPointIn(
+  listed: readonly Catalog[],
+  reading: Reading,
+  query: PointQuery,
+): Promise<FoundPoint> {
   const { target } = reading;
-  const point = moment.point === undefined ? undefined : parsePointId(moment.point);
-  const { clusterId, revision, atMs } = moment;
-  const timeline = point?.timeline ?? moment.timeline;
+  const point = query.point === undefined ? undefined : parsePointId(query.point);
+  const { clusterId, revision, atMs } = query;
+  const timeline = point?.timeline ?? query.timeline;
   const ofCluster = listed.filter(({ history }) => clusterId === undefined || history.clusterId === clusterId);
   if (ofCluster.length === 0 && listed.length > 0) {
     throw new BackupError('unreachable', `${target.url} has backups, but none of cluster ${clusterId}`);
@@ -125,10 +129,10 @@ export async function findPointIn(listed: readonly Catalog[], reading: Reading, 
     if (point !== undefined) return candidates.flatMap((each) => between(each, windowsOf(each), point, point, writer));
     if (revision !== undefined) return catalogs.flatMap((catalog) => atRevision(catalog, revision));
     if (atMs !== undefined) return atTime(catalogs, reading, atMs);
-    return newest(await currentClusters(catalogs, reading, moment.preferredClusterId), reading);
+    return newest(await currentClusters(catalogs, reading, query.preferredClusterId), reading);
   })();
   const [first, second] = found;
-  if (first === undefined) throw unreachable(nameOf(moment), ofCluster);
+  if (first === undefined) throw unreachable(nameOf(query), ofCluster);
   // A writer that has left a timeline has the position at which it did so in both.
   if (second === undefined || writer !== undefined) {
     const namedBy = point ? 'point' : (revision ?? atMs) === undefined ? 'nothing' : 'time or revision';
@@ -144,21 +148,21 @@ export async function findPointIn(listed: readonly Catalog[], reading: Reading, 
   const described = await Promise.all(found.map((each) => describe(each, reading)));
   const choices = `choose one with --point: ${described.join('; ')}`;
   const where = clusterIds.length > 1 ? `of several clusters (${clusterIds.join(', ')})` : 'more than once';
-  throw new BackupError('ambiguous', `${target.url} has ${nameOf(moment)} ${where}; ${choices}`);
+  throw new BackupError('ambiguous', `${target.url} has ${nameOf(query)} ${where}; ${choices}`);
 }
 
-function nameOf({ point, atMs, revision }: Moment): string {
+function nameOf({ point, atMs, revision }: PointQuery): string {
   if (point !== undefined) return `recovery point ${point}`;
   if (revision !== undefined) return `revision ${revision}`;
   return atMs === undefined ? 'the newest state' : timeText(atMs);
 }
 
-async function describe({ catalog, first, plan }: FoundMoment, reading: Reading): Promise<string> {
-  const { history } = catalog;
+async function describe({ catalog, first, plan }: FoundPoint, reading: Reading): Promise<string> {
+  const { history: timeline } = catalog;
   const near = timeText(plan.changes.at(-1)?.toMs ?? plan.copy.atMs);
-  const id = pointId({ ...first, timeline: shortIdOf(history) });
+  const id = pointId({ ...first, timeline: shortIdOf(timeline) });
   const host = await hostText(catalog, plan.changes.at(-1) ?? catalog.changes.at(-1), reading);
-  return `${id} (cluster ${history.clusterId}, timeline begun ${timeText(history.begunMs)}, stored ${near}${host})`;
+  return `${id} (cluster ${timeline.clusterId}, timeline begun ${timeText(timeline.begunMs)}, stored ${near}${host})`;
 }
 
 /** The positions from `first` to `last`, if one of the timeline's windows has them. */
@@ -168,7 +172,7 @@ function between(
   first: Position,
   last: Position,
   writer?: string,
-): readonly FoundMoment[] {
+): readonly FoundPoint[] {
   const window = windows.find(({ from, to }) => !isBefore(first, from) && !isBefore(to, last));
   const plan = isFormat1(catalog.history)
     ? planFormat1(catalog, last.revision, last.step)
@@ -181,7 +185,7 @@ function between(
   return [{ ...found, writer, isSuspect: isDoubted }];
 }
 
-function atRevision(catalog: Catalog, revision: number): readonly FoundMoment[] {
+function atRevision(catalog: Catalog, revision: number): readonly FoundPoint[] {
   const begin = { revision, step: 0 };
   const windows = windowsOf(catalog);
   if (isFormat1(catalog.history)) return between(catalog, windows, begin, begin);
@@ -192,8 +196,8 @@ function atRevision(catalog: Catalog, revision: number): readonly FoundMoment[] 
     );
 }
 
-async function atTime(catalogs: readonly Catalog[], reading: Reading, atMs: number): Promise<readonly FoundMoment[]> {
-  const [observed, others]: [FoundMoment[], FoundMoment[]] = [[], []];
+async function atTime(catalogs: readonly Catalog[], reading: Reading, atMs: number): Promise<readonly FoundPoint[]> {
+  const [observed, others]: [FoundPoint[], FoundPoint[]] = [[], []];
   for (const catalog of catalogs) {
     const windows = windowsOf(catalog);
     const points = isFormat1(catalog.history)
@@ -224,7 +228,7 @@ async function atTime(catalogs: readonly Catalog[], reading: Reading, atMs: numb
 }
 
 /** Whoever asks for the newest state must not get an older one because something is missing. */
-async function newest(catalogs: readonly Catalog[], reading: Reading): Promise<readonly FoundMoment[]> {
+async function newest(catalogs: readonly Catalog[], reading: Reading): Promise<readonly FoundPoint[]> {
   const lastWindows = new Map(catalogs.map((catalog) => [catalog, windowsOf(catalog).at(-1)]));
   const restorable = byCluster(catalogs).filter(hasBase);
   // Several clusters that can be restored are refused anyway, with their ids.
@@ -265,7 +269,9 @@ async function newest(catalogs: readonly Catalog[], reading: Reading): Promise<r
 function requireNoSuccessor([own]: readonly Catalog[], catalogs: readonly Catalog[]): void {
   if (own === undefined) return;
   const { clusterId, begunMs } = own.history;
-  const later = catalogs.find(({ history }) => history.clusterId !== clusterId && history.begunMs > begunMs);
+  const later = catalogs.find(
+    ({ history: timeline }) => timeline.clusterId !== clusterId && timeline.begunMs > begunMs,
+  );
   if (later === undefined || newestKnown(later).atMs <= newestKnown(own).atMs + storedWithinMs) return;
   throw new BackupError(
     'ambiguous',
@@ -277,10 +283,10 @@ function requireNoSuccessor([own]: readonly Catalog[], catalogs: readonly Catalo
 /** Several timelines may have the state that is meant. The last point of one must not be the only advice. */
 async function ambiguousNewest(current: readonly Catalog[], reading: Reading): Promise<BackupError> {
   const choices = current.map(async (catalog) => {
-    const { history } = catalog;
+    const { history: timeline } = catalog;
     const window = windowsOf(catalog).at(-1);
-    const begun = `timeline begun ${timeText(history.begunMs)}`;
-    if (window === undefined) return `nothing of ${shortIdOf(history)} can be restored (${begun})`;
+    const begun = `timeline begun ${timeText(timeline.begunMs)}`;
+    if (window === undefined) return `nothing of ${shortIdOf(timeline)} can be restored (${begun})`;
     const lack = isBefore(window.to, newestKnown(catalog).end) ? ', later writes are missing or damaged' : '';
     const host = await hostText(catalog, branchOf(window).at(-1), reading);
     const last = `${newestChoiceIn(catalog, window)} (${begun}, revision ${window.to.revision}, stored ${timeText(window.atMs)}${host}${lack})`;

@@ -1,26 +1,26 @@
 import { expect, it } from 'vitest';
-import { findMoment } from './restore/moment.ts';
+import { findMoment } from './restore/find-point.ts';
 import { DatabaseSource } from './source/database-source.ts';
 import type { BackupTarget } from './target/backup-target.ts';
 import { clusterId, compressionNow, SmallCluster } from './testdata/small-cluster.ts';
 
 /** Writes once a second, and returns the time and revision half a second after each write. */
 async function write(cluster: SmallCluster, seconds: number) {
-  const moments = [];
+  const times = [];
   for (let second = 0; second < seconds; second++) {
     cluster.put('key', String(second));
     await cluster.clock.advance(500);
-    moments.push({ atMs: cluster.clock.wallMs(), revision: cluster.store.revision });
+    times.push({ atMs: cluster.clock.wallMs(), revision: cluster.store.revision });
     await cluster.clock.advance(500);
   }
-  return moments;
+  return times;
 }
 
-/** Each moment is exact to a second, or says that it is not. Returns how many do. */
-async function countInDoubt(cluster: SmallCluster, moments: { atMs: number; revision: number }[]) {
+/** Each time is exact to a second, or says that it is not. Returns how many do. */
+async function countInDoubt(cluster: SmallCluster, times: { atMs: number; revision: number }[]) {
   await cluster.clock.advance(120_000);
   let inDoubt = 0;
-  for (const { atMs, revision } of moments) {
+  for (const { atMs, revision } of times) {
     const found = await findMoment(cluster.target, { compression: compressionNow }, { atMs });
     expect(found.revision).toBeLessThanOrEqual(revision);
     if (found.untimed === undefined) expect(found.revision).toBeGreaterThanOrEqual(revision - 2);
@@ -32,7 +32,7 @@ async function countInDoubt(cluster: SmallCluster, moments: { atMs: number; revi
   return inDoubt;
 }
 
-it('a moment at which no writer ran says which revisions are in doubt', async () => {
+it('a time at which no writer ran says which revisions are in doubt', async () => {
   const cluster = await SmallCluster.create();
   const [first, second] = [cluster.writer(), cluster.writer()];
   first.start();
@@ -48,24 +48,24 @@ it('a moment at which no writer ran says which revisions are in doubt', async ()
   expect(await countInDoubt(cluster, between)).toBe(20);
 });
 
-it('so does one that a new leader has forgotten while the place was absent', async () => {
+it('so does one that a new leader has forgotten while the target was absent', async () => {
   const cluster = await SmallCluster.create();
   let leader = 0;
   const writers = [0, 1].map((id) => cluster.writer({ isResponsible: () => leader === id }));
   for (const writer of writers) writer.start();
   await cluster.clock.advance(5000);
   leader = -1;
-  const moments = await write(cluster, 400);
+  const times = await write(cluster, 400);
   leader = 1;
-  expect(await countInDoubt(cluster, moments.slice(5, 90))).toBe(85);
-  expect(await countInDoubt(cluster, moments.slice(110))).toBe(0);
+  expect(await countInDoubt(cluster, times.slice(5, 90))).toBe(85);
+  expect(await countInDoubt(cluster, times.slice(110))).toBe(0);
 });
 
 it('so does one at which a watched cluster did not respond', async () => {
   const cluster = await SmallCluster.create();
   const { clock, store } = cluster;
   const database = new DatabaseSource({ clusterId, store, clock });
-  let answered = Promise.resolve();
+  let responded = Promise.resolve();
   const source = {
     clusterId,
     compactRevision: 0,
@@ -74,11 +74,11 @@ it('so does one at which a watched cluster did not respond', async () => {
     copy: () => database.copy(),
     async refresh() {
       const [fromMs, { revision }] = [clock.wallMs(), store];
-      await answered;
+      await responded;
       Object.assign(source, { revision, seen: { fromMs, toMs: clock.wallMs() } });
     },
     async open() {
-      await answered;
+      await responded;
       await source.refresh();
       return database.open();
     },
@@ -89,14 +89,14 @@ it('so does one at which a watched cluster did not respond', async () => {
   await clock.advance(5000);
   const before = await write(cluster, 10);
   const stall = Promise.withResolvers<void>();
-  answered = stall.promise;
+  responded = stall.promise;
   const between = await write(cluster, 20);
   stall.resolve();
   expect(await countInDoubt(cluster, [...before, ...(await write(cluster, 10)).slice(1)])).toBe(0);
   expect(await countInDoubt(cluster, between)).toBeGreaterThanOrEqual(18);
 });
 
-it('a slow place does not put later changes into a moment', async () => {
+it('a slow target does not put later changes into a restore of an earlier time', async () => {
   const cluster = await SmallCluster.create();
   const { clock, target } = cluster;
   let leader = 0;

@@ -40,8 +40,8 @@ async function heldBack({ target }: LoggedCluster, work: () => Promise<void>) {
   };
 }
 
-async function choicesOf(cluster: LoggedCluster, moment = {}): Promise<readonly string[]> {
-  const error = await cluster.restore(moment).catch((failure) => failure);
+async function choicesOf(cluster: LoggedCluster, query = {}): Promise<readonly string[]> {
+  const error = await cluster.restore(query).catch((failure) => failure);
   expect(error.code).toBe('ambiguous');
   return error.message.match(/[\da-f]{8}-\d+-\d+/g);
 }

@@ -19,7 +19,7 @@ interface Mark extends Position {
 }
 
 /** Remembers which position was the newest at which time. etcd's records have no times of their own. */
-export class Marks {
+export class TimeMarks {
   readonly #clock: Pick<Clock, 'wallMs' | 'monotonicMs'>;
   #marks: Mark[] = [];
   #offsetMs = 0;

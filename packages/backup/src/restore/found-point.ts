@@ -21,7 +21,7 @@ export interface Doubts {
 }
 
 /** A state that can be restored. */
-export interface FoundMoment extends Omit<Doubts, 'isUnconfirmed'> {
+export interface FoundPoint extends Omit<Doubts, 'isUnconfirmed'> {
   readonly revision: number;
   readonly clusterId: string;
   readonly plan: RestorePlan;
