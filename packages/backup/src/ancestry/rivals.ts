@@ -26,8 +26,6 @@ export interface Evidence {
   readonly knowsLastEntry: boolean;
   /** Whether one must: the timelines overlap, the data has moved, or that entry's writer is still a member. */
   readonly needsLastEntry: boolean;
-  /** Whether the data was copied or moved to another host or path while the target had all of its changes. */
-  readonly hasMovedWhenSaved: boolean;
   /** Whether the member's disk says that this is its timeline; undefined if it has no disk or log to go by. */
   readonly isRemembered: boolean | undefined;
   /** Whether the timeline has rivals, or an operator's choice may stand between the two. */
@@ -51,10 +49,8 @@ export function descends(evidence: Evidence): boolean {
   if (evidence.mayBeRestored && !isContested) return true;
   // All members start on empty disks, with the same id. The earlier timeline has the only copy of the lost data.
   if (relation === 'foreign' || milestonesAgree === false) return false;
-  // From here on, log and records are compacted past the timeline's end. A staging copy of a data directory gets here
-  // with its original's memory. Data that merely moves continues its timeline at once, unless the target is down.
-  if (evidence.hasMovedWhenSaved) return false;
-  // A clone from last week has the early milestones too, but none of its members has seen the original's last entry.
+  // From here on, log and records are compacted past the timeline's end. A clone from last week gets here with its
+  // original's memory and early milestones, but none of its members has seen the original's last entry.
   if (evidence.needsLastEntry && !knowsLastEntry) return false;
   // The target was down across a restart and a compaction. The member's disk still names the timeline.
   if (isRemembered) return true;

@@ -270,8 +270,10 @@ async function evidenceOn(
   // A polling writer has no data that could be cloned, and format 1 has only the wall clock to show an overlap.
   const isSideBySide = overlaps && !isFormat1(catalog.history) && !isPolled;
   const hasMoved = memory.hasMoved && source.step !== undefined;
-  const hasMovedWhenSaved = hasMoved && memory.value.unsavedSinceMs === undefined;
-  const asks = relation === 'unknown' && stamp !== undefined && !hasMovedWhenSaved;
+  // A staging copy of an idle cluster remembers its last entry too. Data that merely moves continues its timeline at
+  // once, unless the target is down. So after a move, the entry counts only if changes have been waiting.
+  const asks =
+    relation === 'unknown' && stamp !== undefined && (!hasMoved || memory.value.unsavedSinceMs !== undefined);
   const last = await compareMilestones(context, asks ? { [stamp.index]: stamp.crc } : {});
   const writerId = source.memberIds?.()?.find((id) => end?.segment.writer.startsWith(memberTagOf(id)));
   const writerWouldKnow = asks && writerId !== undefined && !last.blankIds.includes(writerId) && memory.isDurable;
@@ -281,7 +283,6 @@ async function evidenceOn(
     milestonesAgree: early.agree,
     knowsLastEntry: last.agree === true,
     needsLastEntry: isSideBySide || hasMoved || writerWouldKnow,
-    hasMovedWhenSaved,
     // A clone that runs beside its original remembers the original's timeline too.
     isRemembered: isRemembered || canRemember ? isRemembered && !isSideBySide : undefined,
     isContested: rivals.length > 0 || chosen !== own?.chosen,
