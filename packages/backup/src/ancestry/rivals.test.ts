@@ -40,7 +40,7 @@ function timeline(number: number, fromSecond: number, toSecond: number, revision
   const at = (second: number) => ({ runMs: second * 1000, atMs: second * 1000, toMs: second * 1000 });
   const position = { revision, step: 0 };
   return {
-    timeline: newTimeline('0'.repeat(16), number, 0, '0'.repeat(8)),
+    history: newTimeline('0'.repeat(16), number, 0, '0'.repeat(8)),
     copies: [{ ...at(fromSecond), position, revision }],
     changes: [{ ...at(toSecond), start: position, end: position }],
     damaged: [],
