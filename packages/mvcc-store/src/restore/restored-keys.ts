@@ -19,8 +19,6 @@ import { ShardedMap } from './sharded-map.ts';
  */
 export class RestoredKeys implements OpeningScan {
   readonly bucket = 'key';
-  /** @internal Lease ids by key, for live keys. */
-  readonly leaseByKey: ShardedMap<string, bigint> = new ShardedMap();
   /** The newest revision; 1 if there are no records. */
   revision = 1;
   /** @internal From this revision on, no record is missing. Compactions and other tools leave gaps. */
@@ -30,6 +28,7 @@ export class RestoredKeys implements OpeningScan {
   /** @internal */
   recordSum = 0;
   #sub = -1;
+  readonly #leaseByKey = new ShardedMap<string, bigint>();
   readonly #reader = new RecordReader();
   readonly #builder = new IndexBuilder();
 
@@ -48,7 +47,12 @@ export class RestoredKeys implements OpeningScan {
 
   /** Lease ids by key, for the live keys that have been read. Each access makes a copy. */
   get leases(): Map<string, bigint> {
-    return new Map(this.leaseByKey.entries());
+    return new Map(this.leasedKeys());
+  }
+
+  /** @internal The same without a copy. */
+  leasedKeys(): Iterable<[string, bigint]> {
+    return this.#leaseByKey.entries();
   }
 
   onLeaf(leaf: Leaf): void {
@@ -89,8 +93,8 @@ export class RestoredKeys implements OpeningScan {
     const isTombstone = kvStart - start > revisionKeyBytes;
     const { createRevision, version } = reader;
     this.#builder.add(bytes, keyStart, keyEnd, main, sub, isTombstone, createRevision, version, end - kvStart);
-    if (lease !== 0n && !isTombstone) this.leaseByKey.set(keyText(bytes.subarray(keyStart, keyEnd)), lease);
-    else if (this.leaseByKey.size > 0) this.leaseByKey.delete(keyText(bytes.subarray(keyStart, keyEnd)));
+    if (lease !== 0n && !isTombstone) this.#leaseByKey.set(keyText(bytes.subarray(keyStart, keyEnd)), lease);
+    else if (this.#leaseByKey.size > 0) this.#leaseByKey.delete(keyText(bytes.subarray(keyStart, keyEnd)));
   }
 }
 

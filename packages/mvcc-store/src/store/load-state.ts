@@ -32,7 +32,7 @@ export async function loadIndex(options: StoreOptions, restored: RestoredKeys, p
 
 function* attachKeys({ leases = noLeases, logger = silentLogger }: StoreOptions, restored: RestoredKeys): Slices<void> {
   let count = 0;
-  for (const [key, lease] of restored.leaseByKey.entries()) {
+  for (const [key, lease] of restored.leasedKeys()) {
     if (leases.has(lease)) leases.attach(lease, key);
     else logger.error('a key belongs to a lease that does not exist', { key, lease });
     if (++count % attachedPerSlice.max === 0) yield;
