@@ -32,6 +32,9 @@ const tornStepsMax = 16;
 /** In so many places, if it is a sync of the log. */
 const logTears = 2;
 
+/** Marks that change nothing about what a member writes next. */
+const notOfDisks = /^(an expired lease|a renewal|a forwarded|an accepted write|a forced commit)/;
+
 /** Resolves with undefined if the disk is damaged, and the member knows that. */
 type Recovery = () => Promise<RecoveredDisk | undefined>;
 
@@ -79,6 +82,7 @@ export class DiskCheck {
   }
 
   reached(machine: SimulatedMember, mark: string): void {
+    if (notOfDisks.test(mark)) return;
     const { earlier = '', mark: last = '', tornStepsLeft = 0 } = this.#recent.get(machine) ?? {};
     const isRare =
       !triggers.some((common) => common === mark) &&

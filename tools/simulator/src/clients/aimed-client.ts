@@ -7,7 +7,7 @@ import type { Observed } from './observed.ts';
 import { keysOf, latin1 } from './random-requests.ts';
 
 /** More than may be under way, so that the last ones wait if the disk hangs. */
-const forcedCommits = Database.commitsInFlightMax + 3;
+const forcedCommits = Database.commitsInFlightMax + 5;
 
 /** The keys of its large deletions. */
 const swept = keysOf('swept/', 'swept0');

@@ -67,6 +67,7 @@ export class FaultInjector {
   #plan: readonly PlannedFault[] = [];
   #openAlarms = 0;
   #isHealed = false;
+  #isPlanOver = false;
 
   constructor(cluster: SimulatedCluster, operator: Operator) {
     this.#cluster = cluster;
@@ -102,7 +103,7 @@ export class FaultInjector {
   heal(): void {
     this.#isHealed = true;
     this.#steering = undefined;
-    this.#armed.length = 0;
+    this.#isPlanOver = true;
     for (const end of [...this.#open]) end();
   }
 
@@ -151,7 +152,7 @@ export class FaultInjector {
   }
 
   #begin(fault: PlannedFault, victim?: SimulatedMember): void {
-    if (this.#isHealed) return;
+    if (this.#isPlanOver) return;
     const random = this.#random.fork(`fault ${fault.number}`);
     this.#cluster.trace.tell('fault', () => describeFault(fault));
     const machine = victim ?? this.#victim(random);
