@@ -18,8 +18,11 @@ export const openings: readonly Opening[] = [
   { at: 'leader', blow: ['lease-calls'] },
 ];
 
-/** A member with damaged pages never counts as sound again, so this comes last. */
-export const lastOpening: Opening = { at: 'anybody', blow: ['damaged-pages', 'database-copies'] };
+/** A member with damaged pages never counts as sound again, so these come last. */
+export const lastOpenings: readonly Opening[] = [
+  { at: 'anybody', blow: ['damaged-pages', 'database-copies'] },
+  { at: 'anybody', blow: ['cold-bad-page'] },
+];
 
 const crashes: readonly Blow[] = [['kill'], ['power-cut'], ['kill-in-operation'], ['power-cut-in-operation']];
 

@@ -4,6 +4,7 @@ import { type DiskPart, directories } from '../cluster/disk-trouble.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import type { BriefKind } from './fault-plan.ts';
+import { mayLoseData } from './may-lose-data.ts';
 import type { Operator } from './operator.ts';
 import { diskPart } from './simple-faults.ts';
 
@@ -48,6 +49,7 @@ export const briefFaults: Readonly<Record<BriefKind, Fault>> = {
     return () => machine.life === life && machine.crash(random.oneIn(2) ? 'some' : 'none', 'the power goes');
   },
   'failing-sync-once': failOneSync,
+  'cold-bad-page': reportBadPage,
   'full-database': fillDatabase,
   'left-behind': leaveBehind,
   writes: calls,
@@ -118,6 +120,24 @@ function fillDatabase({ cluster, machine, random }: Target): ReturnType<Fault> {
     timer.cancel();
     for (const size of sizes) Reflect.deleteProperty(state, size);
   };
+}
+
+/**
+ * Tells a member of a damaged page, as each pass of its scrub would. In a database as small as ours, requests soon need
+ * any page that is really damaged, and the member then restarts.
+ */
+function reportBadPage({ cluster, machine }: Target): ReturnType<Fault> {
+  const { life, member } = machine;
+  if (!life || !member || !mayLoseData(cluster, machine)) return undefined;
+  const { backend, damage } = member.state;
+  const report = () => {
+    const isThere = machine.member === member && member.state.backend === backend;
+    if (isThere && !damage.found) damage.report({ kind: 'pages', problem: 'a page has an injected fault' });
+  };
+  machine.hasDamagedPages = true;
+  damage.onChange(report);
+  life.clock.run(report);
+  return () => {};
 }
 
 /** A follower hears nothing until the leader has dropped the entries that it needs. */

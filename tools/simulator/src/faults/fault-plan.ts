@@ -18,6 +18,8 @@ const briefKinds = [
   /** The power goes when the fault ends, so that the member has made promises by then. */
   'later-power-cut',
   'failing-sync-once',
+  /** A damaged page that no request needs, so that the member runs on while it repairs itself. */
+  'cold-bad-page',
   /** Its database alone reaches the quota. */
   'full-database',
   /** It misses so much that it needs a snapshot. */

@@ -1,7 +1,7 @@
 import type { SeededRandom } from '@quorate/simulated-ports';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
-import { aims, type Blow, blows, lastMarks, lastOpening, type Opening, openings, releases } from './aims.ts';
+import { aims, type Blow, blows, lastMarks, lastOpenings, type Opening, openings, releases } from './aims.ts';
 import type { FaultKind } from './fault-plan.ts';
 import { mayLoseData } from './may-lose-data.ts';
 
@@ -62,15 +62,14 @@ export class Steering {
     const drawn = [...left].flatMap(() => left.splice(this.#random.below(left.length), 1));
     // Beyond the minority that may be damaged, a wreck would be free to stop.
     if (this.#cluster.settings.wreck > 0 || this.#random.oneIn(3)) return drawn;
-    // Damage often hits only free pages.
-    return [...drawn, lastOpening, lastOpening, lastOpening];
+    return [...drawn, ...lastOpenings.slice(this.#random.below(lastOpenings.length))];
   }
 
   /** Leads a healthy cluster towards a rare state. Returns false if it has no member for that. */
   open(opening: Opening): boolean {
     const { leader, running } = this.#cluster;
     const fits = (machine: SimulatedMember) =>
-      opening === lastOpening
+      lastOpenings.includes(opening)
         ? this.#spared.size === 0 && mayLoseData(this.#cluster, machine)
         : opening.at === 'anybody' || (machine === leader) === (opening.at === 'leader');
     return this.#strike(opening.blow, this.#pick(running.filter(fits)), 'a calm');

@@ -32,7 +32,7 @@ export const steeringMutants: readonly Mutant[] = [
   mutant(
     'full-member-skips-a-write',
     'a member whose database has reached the quota skips a write that the others apply',
-    ['a member has the state of the model', 'a request writes what it says'],
+    ['a member has the state of the model', 'a request is refused exactly if it must be'],
     {
       file: 'packages/member/src/state/apply/applier.ts',
       find: '    return this.#dispatch(logged, index, isAwaited);',

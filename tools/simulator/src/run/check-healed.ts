@@ -13,7 +13,7 @@ import type { Clients } from '../clients/make-clients.ts';
 import type { Observed } from '../clients/observed.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
-import { lastOpening } from '../faults/aims.ts';
+import { lastOpenings } from '../faults/aims.ts';
 import type { FaultInjector } from '../faults/fault-injector.ts';
 import { hasRoomEverywhere, isAlarmRaised } from '../faults/fill-space.ts';
 import type { Operator } from '../faults/operator.ts';
@@ -112,7 +112,7 @@ async function checkOpenings(run: HealedRun): Promise<void> {
     await until(run, 'live again', recoveryMsMax, isCalm);
     if (run.violations.first) break;
     // What follows may replace a member's state, and with it any difference.
-    if (at === 0 || at === openings.indexOf(lastOpening)) compareStates(run);
+    if (at === 0 || opening === openings.find((each) => lastOpenings.includes(each))) compareStates(run);
     if (!steering.open(opening)) continue;
     await until(run, 'live again', recoveryMsMax, isCalm);
     await checkEachServes(run);
