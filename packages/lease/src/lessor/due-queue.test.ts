@@ -30,3 +30,15 @@ it('values come out by their latest times, each once', () => {
     }),
   );
 });
+
+it('a queue of several pages keeps its order when it is emptied and filled again', () => {
+  const at: number[] = [];
+  const queue = new DueQueue<number>({ get: (value) => at[value] ?? 0, set: (value, to) => (at[value] = to) });
+  const values = Array.from({ length: 10_000 }, (_, value) => value);
+  for (let round = 0; round < 2; round++) {
+    for (const value of values) queue.set(value, (value * 7919) % values.length);
+    for (const value of values) queue.set(value, value);
+    expect(values.map(() => queue.takeDue(values.length))).toEqual(values);
+    expect([queue.size, queue.nextDueMs]).toEqual([0, Number.POSITIVE_INFINITY]);
+  }
+});

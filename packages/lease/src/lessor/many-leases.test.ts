@@ -84,3 +84,20 @@ it.each(['revoked', 'renewed'])('short leases stay short if others are %s during
   const short = ids.filter((id) => ttlOf(id) === 10);
   expect(Math.max(...short.map((id) => lessor.lookup(id)?.remainingTtl ?? 0))).toBeLessThan(100);
 });
+
+it('a list has every lease that stays, and none twice, while others come and go', async () => {
+  const { lessor, clock } = withManyLeases();
+  const ids = Array.from({ length: count }, (_, at) => BigInt(at + 1));
+  const listing = lessor.leases();
+  let turns = 0;
+  const regrant = () => {
+    for (const id of ids.filter((id) => id % 2n === 0n)) {
+      lessor.revoke(id, () => {});
+      lessor.grant(id, 10);
+    }
+    if (++turns < 3) clock.nextTurn(regrant);
+  };
+  regrant();
+  await clock.runTurns();
+  expect(await listing).toEqual(ids);
+});

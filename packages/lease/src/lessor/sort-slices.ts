@@ -6,12 +6,18 @@ export const leaseSliceItems = knob('leaseSliceItems', 2_000, 2);
 export type Comparison<Item> = (a: Item, b: Item) => number;
 
 /** Sorts in slices and returns a new array. Few items are sorted without a pause. */
-export function* sortSlices<Item>(items: readonly Item[], compare: Comparison<Item>): Generator<void, Item[]> {
+export function* sortSlices<Item>(items: Iterable<Item>, compare: Comparison<Item>): Generator<void, Item[]> {
   let runs: Item[][] = [];
-  for (let start = 0; start < items.length; start += leaseSliceItems.max) {
-    if (start > 0) yield;
-    runs.push(items.slice(start, start + leaseSliceItems.max).sort(compare));
+  let slice: Item[] = [];
+  for (const item of items) {
+    if (slice.length >= leaseSliceItems.max) {
+      runs.push(slice.sort(compare));
+      slice = [];
+      yield;
+    }
+    slice.push(item);
   }
+  runs.push(slice.sort(compare));
   while (runs.length > 1) {
     const merged: Item[][] = [];
     for (let run = 0; run < runs.length; run += 2) {
@@ -22,25 +28,16 @@ export function* sortSlices<Item>(items: readonly Item[], compare: Comparison<It
   return runs[0] ?? [];
 }
 
-function* merge<Item>(a: readonly Item[], b: readonly Item[], compare: Comparison<Item>): Generator<void, Item[]> {
-  if (b.length === 0 || compare(a.at(-1) as Item, b[0] as Item) <= 0) {
-    yield;
-    return a.concat(b);
+function* merge<Item>(a: Item[], b: readonly Item[], compare: Comparison<Item>): Generator<void, Item[]> {
+  if (b.length === 0) return a;
+  const isInOrder = compare(a.at(-1) as Item, b[0] as Item) <= 0;
+  // An array that grows is copied in one go.
+  const merged = new Array<Item>(a.length + b.length);
+  for (let nextA = 0, nextB = 0, at = 0; at < merged.length; at++) {
+    if (at % leaseSliceItems.max === 0) yield;
+    const takesB =
+      nextA === a.length || (!isInOrder && nextB < b.length && compare(b[nextB] as Item, a[nextA] as Item) < 0);
+    merged[at] = (takesB ? b[nextB++] : a[nextA++]) as Item;
   }
-  const merged: Item[] = [];
-  let nextA = 0;
-  let nextB = 0;
-  while (nextA < a.length && nextB < b.length) {
-    const itemA = a[nextA] as Item;
-    const itemB = b[nextB] as Item;
-    if (compare(itemB, itemA) < 0) {
-      merged.push(itemB);
-      nextB++;
-    } else {
-      merged.push(itemA);
-      nextA++;
-    }
-    if (merged.length % leaseSliceItems.max === 0) yield;
-  }
-  return merged.concat(a.slice(nextA), b.slice(nextB));
+  return merged;
 }

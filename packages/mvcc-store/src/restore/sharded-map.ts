@@ -42,9 +42,12 @@ export class ShardedMap<Key extends bigint | string, Value> {
     for (const shard of this.#shards) yield* shard;
   }
 
-  /** A snapshot in no particular order. A million take about 10 ms. */
-  values(): Value[] {
-    return ([] as Value[]).concat(...this.#shards.map((shard) => [...shard.values()]));
+  /**
+   * In no particular order. The map may change meanwhile: each shard is copied when its turn comes, so an entry that
+   * stays is seen, and no key is seen twice, even if it is deleted and set again.
+   */
+  *values(): Generator<Value, void> {
+    for (const shard of this.#shards) yield* [...shard.values()];
   }
 
   #shardOf(key: Key): Map<Key, Value> {
