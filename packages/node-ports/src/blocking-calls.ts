@@ -14,9 +14,8 @@ type Files<Name extends keyof typeof fs> = Pick<typeof fs, Name>;
 export const databaseFiles: Files<'readSync'> = fs;
 
 /**
- * Opens logs at the start, and writes to pipes and terminals, which do not block. A log file gets its lines in this way
- * only until its own thread has started. The audit log's file always does, because the end of a stream does not wait
- * for its line.
+ * Opens logs at the start, and writes to pipes and terminals, which do not block. A file gets its lines in this way
+ * only until its own thread has started, or if the process may have no threads.
  *
  * Used by: log-calls.ts, open-log-output.ts, rotating-file.ts
  */

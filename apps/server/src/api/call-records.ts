@@ -111,7 +111,7 @@ export class CallRecord {
       const done = { row, request, result };
       if (method !== this.#row) {
         if (row.entry) this.#steps.push(done);
-        if (this.#isLasting && !this.#told && error === undefined) this.tell(undefined);
+        if (this.#isLasting && !this.#told && error === undefined) return this.tell(undefined);
       } else if (this.#isLasting) return this.tell(error, done);
       // A write is answered from within the pipeline, and counts even if its client has given up.
       else if (!this.#row.isShort) this.#end(error, done);

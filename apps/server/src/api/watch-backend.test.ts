@@ -15,7 +15,7 @@ const denied = 'etcdserver: permission denied';
 const keysOf = (key: string) => ({ key: Buffer.from(key), rangeEnd: Buffer.alloc(0) });
 
 /** A stream of the user `u`, who may read `a`, with real users and roles. Background work pauses whenever it may. */
-function open(isEnabled = true) {
+function open(isEnabled = true, record?: object) {
   const database = new Backend({ database: Database.inMemory(), clock: new VirtualClock(), onFailure: pass });
   const auth = new AuthStore({ backend: database, logger: silentLogger, hashNow: String });
   const apply = (kind: AuthRequest['kind'], request = {}) => auth.apply({ kind, request } as AuthRequest, 1);
@@ -44,6 +44,7 @@ function open(isEnabled = true) {
       store: { sharing: { turns: { pace: () => ({ isOver: true, pause: nextTurn }) } } },
     },
   });
+  if (record) Object.assign(pipeline, { records: { of: () => record } });
   const token = { isValid: true };
   const orUndefined = () => (token.isValid ? { name: 'u', revision: auth.revision } : undefined);
   const refuse = () => {
@@ -196,4 +197,20 @@ it('many watchers end over many turns', async () => {
   expect(told.length).toBeLessThan(500);
   await turns(100);
   expect(told).toHaveLength(1_000);
+});
+
+it('a watcher that loses its right gets no events while its refusal waits for the audit line', async () => {
+  const written = Promise.withResolvers<void>();
+  const tell = vi.fn(() => written.promise);
+  const { watch, revoke, grant, deliver, told } = open(true, { tell });
+  watch('a');
+  revoke('a');
+  await turns();
+  grant('a');
+  deliver();
+  await turns();
+  expect([told, tell.mock.calls.length]).toEqual([[], 1]);
+  written.resolve();
+  await turns();
+  expect(told).toEqual([denied]);
 });

@@ -65,6 +65,8 @@ interface Watcher extends GuardedWatcher {
   readonly endSpan: (() => void) | undefined;
   /** Whether it has had its right while authentication was on. */
   wasEntitled: boolean;
+  /** Whether its refusal waits for the audit log. */
+  isEnding: boolean;
 }
 
 /** Watchers that get no event once an entry has taken their right away, and then end. */
@@ -93,14 +95,23 @@ function openGuarded(
   };
   const end = (watcher: Watcher) => {
     const { options, user, wasEntitled } = watcher;
-    if (watchers.get(options.watchId) !== watcher) return;
-    remove(options.watchId);
+    if (watchers.get(options.watchId) !== watcher || watcher.isEnding) return;
     // A client with a password logs in when it opens its stream again, whatever name its certificate has.
     const mayLogIn = user === '' || (stream && !wasEntitled);
     const refusal = new AuthError(mayLogIn ? 'user-empty' : 'permission-denied');
-    if (stream && mayLogIn) return stream.fail(new RpcError(StatusCode.Unavailable, refusal.message));
-    record?.tell(refusal, { row: rowOf(Watch), request: creationOf(options) });
-    sink.failed(options.watchId, refusal);
+    const finish = () => {
+      if (watchers.get(options.watchId) !== watcher) return;
+      remove(options.watchId);
+      if (stream && mayLogIn) stream.fail(new RpcError(StatusCode.Unavailable, refusal.message));
+      else sink.failed(options.watchId, refusal);
+    };
+    if (stream && mayLogIn) return finish();
+    const written = record?.tell(refusal, { row: rowOf(Watch), request: creationOf(options) });
+    if (written === undefined) return finish();
+    // Until then it gets no events, and its stream reports no progress.
+    watcher.isEnding = true;
+    refused.add(watcher);
+    void written.then(finish);
   };
   const hasRight = (watcher: Watcher) => {
     if (refused.has(watcher) || !mayRead(member, watcher.user, watcher.options)) return false;
@@ -143,6 +154,7 @@ function openGuarded(
         user: call?.user ?? '',
         endSpan: record?.trace?.watcher(options, tracedRequests.get(options.key) ?? creationOf(options)),
         wasEntitled: member.state.auth.isEnabled,
+        isEnding: false,
         check: () => hasRight(watcher) || end(watcher),
       };
       watchers.set(options.watchId, watcher);

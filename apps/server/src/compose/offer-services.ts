@@ -72,7 +72,7 @@ export async function offerServices(
   const quotaBytes = config.quotaBackendBytes ?? Number.POSITIVE_INFINITY;
   const auditLog =
     config.auditLog &&
-    new AuditLog(openLogFile(config.auditLog.path, config.auditLog.rotation, true), log.named('audit/audit-log.ts'));
+    new AuditLog(openLogFile(config.auditLog.path, config.auditLog.rotation), log.named('audit/audit-log.ts'));
   const activity = new Activity(clock, (id) => member.state.lessor.keyCount(id));
   const logger = log.named('api/etcd-backend.ts');
   const identity = new CallIdentity(member, config.clientTls.clientCertAuth, logger);

@@ -69,3 +69,23 @@ it.each([
 it.each(['await log.written()', 'log.close()'])('a file has all lines after %s', (wait) => {
   expect(linesAfter(`${writeAll} ${wait}; process.reallyExit(3);`, undefined)).toEqual(numbers);
 });
+
+it('a member runs while its audit file hangs, and the status of a stream waits for its line', () => {
+  const hang = `
+    const { startMember } = await import('${new URL('../embed/start-member.ts', import.meta.url)}');
+    const { readFileSync } = await import('node:fs');
+    const member = await startMember({ flags: { 'audit-log': 'audit.jsonl' } });
+    const send = (path) => fetch(member.clientUrl + '/v3/' + path, { method: 'POST', body: '{}' }).then((r) => r.text());
+    for (const before = Atomics.load(gate, 1); Atomics.load(gate, 1) === before; ) await send('kv/range');
+    Atomics.store(gate, 0, 1);
+    const before = Atomics.load(gate, 1);
+    const answered = send('maintenance/snapshot').then(() => readFileSync('audit.jsonl', 'utf8'));
+    while (Atomics.load(gate, 1) === before) await sleep(5);
+    await sleep(200);
+    Atomics.store(gate, 0, 0);
+    Atomics.notify(gate, 0);
+    log.write('had its line: ' + (await answered).includes('Maintenance.Snapshot') + '\\n');
+    await member[Symbol.asyncDispose]();
+    process.exit(3);`;
+  expect(linesAfter(hang, undefined)).toContain('had its line: true');
+});

@@ -40,6 +40,21 @@ describe('lines to a pipe', () => {
     expect(before + readAll()).toBe(long);
   });
 
+  it('that fails within a line are dropped, and the next one starts on a new line', () => {
+    let descriptor = pipe;
+    const writer = new LineWriter(() => descriptor);
+    expect(writer.write(`fits\n${'x'.repeat(100_000)}\nlost\n`)).toBe('paused');
+    descriptor = openSync(join(folder, 'pipe'), constants.O_RDONLY | constants.O_NONBLOCK);
+    expect(writer.resume()).toEqual({ lines: 2, error: expect.stringContaining('EBADF') });
+    expect(writer.write('dropped\n')).toMatchObject({ lines: 1 });
+    closeSync(descriptor);
+    descriptor = pipe;
+    expect(readAll()).toMatch(/^fits\nx+$/);
+    writer.write('after\n');
+    writer.write('and on\n');
+    expect(readAll()).toBe('\nafter\nand on\n');
+  });
+
   it('that has been closed are dropped', () => {
     const closed = openSync(join(folder, 'file'), 'w');
     closeSync(closed);

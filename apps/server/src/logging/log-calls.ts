@@ -32,7 +32,7 @@ export function isFile(facts: FileFacts | undefined): boolean {
 
 /**
  * Makes the system calls of one log. Those for a file wait as long as its file system likes, so they are made by a
- * thread of its own: one hung log must not silence the others.
+ * thread of its own: a hung audit log must not silence the log that reports it.
  */
 export class LogCalls {
   readonly isForFile: boolean;

@@ -15,14 +15,10 @@ export function openLogOutput(name: string, rotation: LogRotation | undefined): 
   return openLogFile(name, rotation);
 }
 
-/**
- * Only an ordinary file is rotated. Renaming a link, a pipe or a device would cut off its reader, or break /dev. With
- * `isDirect`, a file gets no thread, so it has each line when `write` returns.
- */
-export function openLogFile(path: string, rotation: LogRotation | undefined, isDirect = false): LogOutput {
-  const direct = isDirect ? new LogCalls('pipe') : undefined;
+/** Only an ordinary file is rotated. Renaming a link, a pipe or a device would cut off its reader, or break /dev. */
+export function openLogFile(path: string, rotation: LogRotation | undefined): LogOutput {
   const isOrdinary = logFiles.lstatSync(path, { throwIfNoEntry: false })?.isFile() ?? true;
-  if (rotation !== undefined && isOrdinary) return new RotatingFile(path, rotation, Date.now, direct);
+  if (rotation !== undefined && isOrdinary) return new RotatingFile(path, rotation);
   let descriptor: number | undefined;
   const open = () => (descriptor ??= logFiles.openSync(path, appending, 0o600));
   try {
@@ -31,7 +27,7 @@ export function openLogFile(path: string, rotation: LogRotation | undefined, isD
     // A named pipe can only be opened once it has a reader. Until then its lines wait.
     if ((error as NodeJS.ErrnoException).code !== 'ENXIO' || !logFiles.statSync(path).isFIFO()) throw error;
   }
-  const calls = direct ?? callsFor(descriptor).start();
+  const calls = callsFor(descriptor).start();
   return outputOf(new LineWriter(open, true, calls), () => calls.close(descriptor));
 }
 

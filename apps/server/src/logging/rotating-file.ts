@@ -20,13 +20,8 @@ export class RotatingFile extends SteppedOutput implements LogOutput {
   #size: number;
   #isTidyingDue = false;
 
-  constructor(
-    path: string,
-    rotation: LogRotation,
-    nowMs: () => number = Date.now,
-    calls: LogCalls = new LogCalls('file'),
-  ) {
-    super(calls);
+  constructor(path: string, rotation: LogRotation, nowMs: () => number = Date.now) {
+    super(new LogCalls('file'));
     this.#path = path;
     this.#rotation = rotation;
     this.#nowMs = nowMs;

@@ -48,7 +48,10 @@ export interface Call {
   sendHeaders(metadata: Metadata): void;
   /** Sets the metadata to send with the status. */
   setTrailers(metadata: Metadata): void;
-  /** Keeps back the response or failure of a unary call until the promise settles. Its deadline still applies. */
+  /**
+   * Keeps back the response or failure of a unary call until the promise settles. Its deadline still applies. A stream
+   * ends at once for its handler, and only its status waits, unless it is cancelled. An `onEnd` listener may ask for that.
+   */
   holdResponse?(until: Promise<void>): void;
 }
 

@@ -110,7 +110,6 @@ export abstract class ServerCall implements StreamCall, Expiring {
   }
 
   holdResponse(until: Promise<void>): void {
-    if (this.method.kind !== 'unary') return;
     const release = () => (this.#hold = undefined);
     this.#hold = until.then(release, release);
   }
@@ -180,7 +179,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
   }
 
   fail(error: unknown): void {
-    if (this.#hold !== undefined) this.#later(this.fail, error);
+    if (this.#hold !== undefined && this.method.kind === 'unary') this.#later(this.fail, error);
     else if (!this.#endHandling()) this.#conclude(this.core.mapError(error));
   }
 
@@ -191,6 +190,11 @@ export abstract class ServerCall implements StreamCall, Expiring {
 
   #conclude(status: RpcError | undefined, response?: EncodedMessage): void {
     this.#close(status, response);
+    if (this.#hold === undefined || this.cancelled) this.#sendStatus(status);
+    else void this.#hold.then(() => this.#sendStatus(status));
+  }
+
+  #sendStatus(status: RpcError | undefined): void {
     try {
       this.finish(status);
     } catch (error) {
