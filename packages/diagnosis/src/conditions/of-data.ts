@@ -68,7 +68,7 @@ export const ofData = {
     advice: 'Start the missing members, and delete no data. Replace the member that differs from the others.',
     cases: {
       undecided: undecided,
-      kept: 'Copy {file} elsewhere, because a later repair deletes it. The members may agree from here on and still be wrong. Restore that file as a separate cluster with `quoratectl snapshot restore --skip-hash-check`, compare the keys at its revision, and write the right values back.',
+      kept: 'Move {file} to another disk, because it takes the space that the next snapshot needs, and a later repair deletes it. The members may agree from here on and still be wrong. Restore that file as a separate cluster with `quoratectl snapshot restore --skip-hash-check`, compare the keys at its revision, and write the right values back.',
       'beside-etcd': 'Switch no more members, and delete no data.',
       state: 'Their logs say who differs from whom. Replace the member that differs from the others.',
       compare: 'Compare the members with `quoratectl doctor`.',

@@ -126,7 +126,7 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
       logger: log.named('defragmentation/auto-defragmenter.ts'),
       freeBytes: () => machine.freeBytes(dataDir),
     }),
-    dataFiles: dataFilesWatch(clock, disk, layout, fail),
+    dataFiles: dataFilesWatch(clock, disk, layout, () => member.state.isReplacing, fail),
   });
   member.start();
   network.servePeers(member, backups);

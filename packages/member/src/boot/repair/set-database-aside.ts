@@ -25,9 +25,11 @@ export async function keepIfDisputed(
 ): Promise<void> {
   if (!disputed) return;
   const names = await disk.list(layout.snapDirectory);
+  const isKept = names.some((name) => name.startsWith('db.damaged'));
   // A dispute with an absent member outlasts any number of snapshots, which must not fill the disk.
-  if (!names.includes('db') || (copy && names.some((name) => name.startsWith('db.damaged')))) return;
-  const file = await setDatabaseAside(disk, layout);
+  if (isKept ? copy : !names.includes('db')) return;
+  // Without a database, a crash came between its renaming and this line.
+  const file = names.includes('db') ? await setDatabaseAside(disk, layout) : `${layout.snapDirectory}/db.damaged*`;
   logger.error('a snapshot replaces a database that may have the only right keys', {
     'differs-from': Object.keys(disputed),
     'what-to-do': adviceOf({ key: 'members-differ/kept', file }),
