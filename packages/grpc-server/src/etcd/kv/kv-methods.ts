@@ -51,7 +51,8 @@ export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions, { t
       if (rest === undefined) return backend.kv.txn(request, raw, call, call);
       const checkAndRun = async () => {
         await turns.run(accountOf(call), rest);
-        const response = call.cancelled ? undefined : await backend.kv.txn(request, raw, call, call);
+        if (call.cancelled) return call.fail(undefined);
+        const response = await backend.kv.txn(request, raw, call, call);
         // Otherwise the backend responds by itself.
         if (response !== undefined) call.respond(response);
       };
