@@ -1,4 +1,4 @@
-import { assert, type Clock, type Logger, Periodic, type Random } from '@quorate/ports';
+import { type Clock, type Logger, Periodic, type Random } from '@quorate/ports';
 import { knownMilestones } from '../ancestry/own-timeline.ts';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
@@ -132,7 +132,6 @@ export class BackupWriter {
     const jobs = Object.values(this.#jobs);
     const [unsavedMs, rivalMs] = [this.#missingMs(), this.#rivals.ageMs];
     const missingMs = rivalMs === undefined ? unsavedMs : Math.max(unsavedMs ?? 0, rivalMs);
-    assert(this.#rivals.count === 0 || (missingMs ?? 0) > 0, 'true gauge: it counts while a restore would ask');
     const mark = coverage?.isComplete ? shipping?.tail.mark : undefined;
     return {
       isWriting: shipping !== undefined,

@@ -272,8 +272,9 @@ async function evidenceOn(
   const hasMoved = memory.hasMoved && source.step !== undefined;
   // A staging copy of an idle cluster remembers its last entry too. Data that merely moves continues its timeline at
   // once, unless the target is down. So after a move, the entry counts only if changes have been waiting.
-  const asks =
-    relation === 'unknown' && stamp !== undefined && (!hasMoved || memory.value.unsavedSinceMs !== undefined);
+  // An overlap needs it too: a former leader may have stored a segment late.
+  const entryCounts = !hasMoved || isSideBySide || memory.value.unsavedSinceMs !== undefined;
+  const asks = relation === 'unknown' && stamp !== undefined && entryCounts;
   const last = await compareMilestones(context, asks ? { [stamp.index]: stamp.crc } : {});
   const writerId = source.memberIds?.()?.find((id) => end?.segment.writer.startsWith(memberTagOf(id)));
   const writerWouldKnow = asks && writerId !== undefined && !last.blankIds.includes(writerId) && memory.isDurable;
