@@ -23,9 +23,8 @@ it('a member without a console has no history of metrics, and the bundle lacks n
 });
 
 it('a history that cannot be read is named as what is missing', async () => {
-  expect((await filesIfHistoryFails('timed out')).findings).toEqual([
-    { level: 'unchecked', text: 'The bundle lacks the history of the metrics of m1: timed out.' },
-  ]);
+  const text = 'The bundle lacks the history of the metrics of m1: timed out.';
+  expect((await filesIfHistoryFails('timed out')).findings).toEqual([{ level: 'unchecked', text, seen: text }]);
 });
 
 it('a file that is overwritten becomes private', async () => {

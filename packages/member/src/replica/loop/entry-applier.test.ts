@@ -24,7 +24,7 @@ function setUp(error?: Error, applyMs = 0, turns = 1) {
   const own: { write?: Write } = {};
   const options = {
     memberId: 1n,
-    state: { consistentIndex, watchHub: {} },
+    state: { consistentIndex, watchHub: { room: () => undefined } },
     node: { applyConfChange: () => undefined },
     writes: {
       find: (data: Uint8Array) => (own.write && Buffer.compare(own.write.data, data) === 0 ? own.write : undefined),
