@@ -14,6 +14,12 @@ function mutant(
   return { name, bug, known: 'our own review', edits, scenario: { ...run, promises } };
 }
 
+/** Also disables the assertion that would end the run first, so that the simulator's own check must find the bug. */
+function withoutAssertion(planted: Mutant, file: string, condition: string): Mutant {
+  const edit = { file: `packages/backup/src/${file}.ts`, find: condition, replace: 'true' };
+  return { ...planted, edits: [...planted.edits, edit] };
+}
+
 const wrongState = 'a recovery point has its users, roles and leases';
 
 /** Bugs in continuous backups. */
@@ -39,12 +45,16 @@ export const backupMutants: readonly Mutant[] = [
     { ...cluster, settings: { ...cluster.settings, firstIndex: 2 ** 31, firstRevision: 2 ** 31 } },
     'one cluster has one timeline',
   ),
-  mutant(
-    'backup-continues-any-timeline',
-    'a second cluster with the same id writes to the timeline of the first',
-    ['ancestry/own-timeline', "if (isInLog === false) return 'foreign';", "if (summary) return 'own';"],
-    days,
-    'a timeline has one cluster',
+  withoutAssertion(
+    mutant(
+      'backup-continues-any-timeline',
+      'a second cluster with the same id writes to the timeline of the first',
+      ['ancestry/own-timeline', "if (isInLog === false) return 'foreign';", "if (summary) return 'own';"],
+      days,
+      'a timeline has one cluster',
+    ),
+    'writer/begin-shipping',
+    'timeline.clusterId === source.clusterId && !isBehind',
   ),
   mutant(
     'backup-hides-gaps',
