@@ -38,6 +38,16 @@ it('the audit log distinguishes rejected writes from executed ones', async () =>
   expect(lines.map(({ outcome }) => outcome)).toEqual(['OK', 'NotFound']);
 });
 
+it('the audit log has a nested transaction that is too large to check at once, valid or not', async () => {
+  const puts = (prefix: string) => ({
+    requestTxn: { success: Array.from({ length: 100 }, (_, i) => ({ requestPut: { key: base64(prefix + i) } })) },
+  });
+  const lines = await auditOf(async (send) => {
+    for (const last of ['c', 'a']) await send('kv/txn', { success: ['a', 'b', last].map(puts) });
+  });
+  expect(lines.map(({ outcome }) => outcome)).toEqual(['OK', 'InvalidArgument']);
+});
+
 it('the audit log names the caller, not the user whom a request concerns', async () => {
   const lines = await auditOf(async (send) => {
     for (const name of ['root', 'ann']) await send('auth/user/add', { name, password: name });

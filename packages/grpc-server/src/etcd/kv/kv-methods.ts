@@ -1,6 +1,7 @@
 import { services } from '@quorate/protocol';
 import { rowFor, rowOf } from '@quorate/protocol/internal';
 import { Gate, type Sharing } from '@quorate/sharing';
+import type { EncodedMessage } from '../../message/framing.ts';
 import { accountOf } from '../../rpc/account-of.ts';
 import { answerOneRequest, streaming, unaryEncoded } from '../../rpc/define-method.ts';
 import type { AnyMethod } from '../../rpc/method.ts';
@@ -49,14 +50,15 @@ export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions, { t
     unaryEncoded(kv.Txn, (request, raw, call) => {
       const rest = checkTxn(request, options.maxTxnOps, hasEtcdPeer);
       if (rest === undefined) return backend.kv.txn(request, raw, call, call);
+      // A promise, so that whoever records calls learns of a failure that the backend never sees.
       const checkAndRun = async () => {
         await turns.run(accountOf(call), rest);
-        if (call.cancelled) return call.fail(undefined);
-        const response = await backend.kv.txn(request, raw, call, call);
-        // Otherwise the backend responds by itself.
-        if (response !== undefined) call.respond(response);
+        if (call.cancelled) throw call.signal.reason;
+        const { promise, resolve: respond, reject: fail } = Promise.withResolvers<EncodedMessage>();
+        const responder = { respond, fail, ...(call.stream && { stream: call.stream.bind(call) }) };
+        return backend.kv.txn(request, raw, call, responder) ?? promise;
       };
-      return void checkAndRun().catch((error) => call.fail(error));
+      return checkAndRun();
     }),
     unaryEncoded(kv.Compact, (request, raw, call) => backend.kv.compact(request, raw, call)),
   ];
