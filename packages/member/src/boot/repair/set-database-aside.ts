@@ -27,7 +27,7 @@ export async function keepIfDisputed(
   const names = await disk.list(layout.snapDirectory);
   const isKept = names.some((name) => name.startsWith('db.damaged'));
   // A dispute with an absent member outlasts any number of snapshots, which must not fill the disk.
-  if (isKept ? copy : !names.includes('db')) return;
+  if (names.includes('db') ? isKept && copy : !isKept) return;
   // Without a database, a crash came between its renaming and this line.
   const file = names.includes('db') ? await setDatabaseAside(disk, layout) : `${layout.snapDirectory}/db.damaged*`;
   logger.error('a snapshot replaces a database that may have the only right keys', {
