@@ -22,6 +22,7 @@ import (
 )
 
 const allPhases = "steady,compact,lists,defrag,restart,replace,failover,most-pods,most-leases"
+const phasesAlone = "steady,compact,lists,defrag,most-pods,most-leases"
 
 var (
 	bin       = flag.String("bin", "", "the server's program")
@@ -56,6 +57,11 @@ func measure(c *cluster, name string, phase func()) {
 	seen.take()
 	start, done := time.Now(), make(chan struct{})
 	go func() { phase(); close(done) }()
+	_, isQuorate := c.tool()
+	isFullLoad, profiled := strings.HasPrefix(name, "most-"), make(chan float64, 1)
+	if isFullLoad && !isQuorate {
+		go func() { profiled <- c.serialCores() }()
+	}
 	for running := true; running; {
 		select {
 		case <-done:
@@ -75,6 +81,10 @@ func measure(c *cluster, name string, phase func()) {
 		all.cpu += now.cpu - then.cpu
 		all.mainThread = max(all.mainThread, now.mainThread-then.mainThread)
 	}
+	serial := all.mainThread
+	if isFullLoad && !isQuorate {
+		serial = <-profiled * took
+	}
 	status, failed := c.status(c.members[0]), 0
 	fmt.Printf("%s: %.1f s; members %.2f cores (busiest main thread %.2f), generator %.2f; written %.0f MB/s; peak %.0f MB; database %d MB; elections %d\n", name, took,
 		all.cpu/took, all.mainThread/took, (usageOf(os.Getpid()).cpu-own.cpu)/took, disk/took, peak, status.DbSize/1e6, status.RaftTerm-term)
@@ -86,6 +96,9 @@ func measure(c *cluster, name string, phase func()) {
 			figures[name+"/longest write"] = max(figures[name+"/longest write"], v[len(v)-1])
 		}
 		figures[name+"/"+what+"/cpu"] = all.cpu * 1000 / float64(len(v))
+		if isFullLoad && strings.HasSuffix(what, " write") {
+			figures[name+"/"+what+"/serial"], figures[name+"/"+what+"/ceiling"] = serial*1e6/float64(len(v)), float64(len(v))/serial
+		}
 	}
 	for what, n := range errors {
 		fmt.Printf("    FAILED %d × %s\n", n, what)
@@ -114,6 +127,9 @@ func main() {
 		*phases = "endurance,restore-backup"
 		known = *phases
 	}
+	if *size == 1 {
+		*phases = cmp.Or(*phases, phasesAlone)
+	}
 	*phases = cmp.Or(*phases, allPhases)
 	for _, name := range strings.Split(*phases, ",") {
 		if !slices.Contains(strings.Split(known, ","), name) {
@@ -126,7 +142,9 @@ func main() {
 	must(0, os.MkdirAll(*dir, 0o700))
 	c := &cluster{bin: *bin, dir: *dir, extra: strings.Fields(*extra)}
 	c.tls, c.issue = certificates(*dir)
-	if _, isQuorate := c.tool(); isQuorate && *gigabytes > 0 {
+	if _, isQuorate := c.tool(); !isQuorate && strings.Contains(*phases, "most-") {
+		c.extra = append(c.extra, "--enable-pprof")
+	} else if isQuorate && *gigabytes > 0 {
 		c.extra = append(c.extra, "--memory-limit=2GiB")
 	}
 	for i := range *size {

@@ -38,7 +38,7 @@ export interface BenchOptions {
   /** Its updates of pods a second. The other rates follow it. */
   readonly podRate: number;
   readonly members: 1 | 3;
-  /** Whether `--members 1` was given, which also applies to a database of `gigabytes`. */
+  /** Whether `--members 1` was given, which also applies to Kubernetes' load. */
   readonly isAlone: boolean;
   readonly tls: boolean;
   /** The cases of the load `cliffs`, separated by commas, and the factors of their sizes. */
@@ -85,7 +85,7 @@ export const usage = `Measures Quorate beside etcd with the same loads.
                          Needs --against, and takes longer if its twelve compactions do.
                          Writes endurance.json and endurance.svg, and exits with 1 unless all verdicts are met
   --pod-rate N           its updates of pods a second, which the other rates follow (default: 100)
-  --members 1|3          members of each cluster (default: 1). "kubernetes" has 3, except with --gigabytes and --members 1
+  --members 1|3          members of each cluster (default: 1). "kubernetes" has 3, unless --members 1 is given
   --tls                  clients speak TLS
   --cases NAME[,NAME]    cases of the load "cliffs", which needs Go; * is a wildcard (default: all)
   --scales N[,N]         multiplies their sizes; two scales show how costs grow (default: 1,10; with --quick 1)

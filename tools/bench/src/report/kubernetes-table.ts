@@ -11,9 +11,13 @@ type Row = readonly [title: string, ...names: string[]];
 const rows: readonly Row[] = [
   ['pod updates a second, at full load', 'most-pods/pod write/rate'],
   ['members’ CPU per pod update there, ms', 'most-pods/pod write/cpu'],
+  ['  serial part at the busiest member, µs', 'most-pods/pod write/serial'],
+  ['  estimated ceiling with cores to spare, a second', 'most-pods/pod write/ceiling'],
   ['delay of pod events there, p99, ms', 'most-pods/pod event/p99'],
   ['lease updates a second, at full load', 'most-leases/lease write/rate'],
   ['members’ CPU per lease update there, ms', 'most-leases/lease write/cpu'],
+  ['  serial part at the busiest member, µs', 'most-leases/lease write/serial'],
+  ['  estimated ceiling with cores to spare, a second', 'most-leases/lease write/ceiling'],
   ['members’ CPU at a steady 300 writes/s, cores', 'steady/cores'],
   ['latency of pod updates there, p99, ms', 'steady/pod write/p99'],
   ['a member’s anonymous memory there, MiB', 'steady/peak'],

@@ -32,7 +32,7 @@ export function runKubernetesLoad<Result>(
 }
 
 function loadFlags({ gigabytes, isAlone, phases = '' }: BenchOptions): string[] {
-  return [`-gigabytes=${gigabytes}`, `-members=${gigabytes > 0 && isAlone ? 1 : 3}`, `-phases=${phases}`];
+  return [`-gigabytes=${gigabytes}`, `-members=${isAlone ? 1 : 3}`, `-phases=${phases}`];
 }
 
 function quietFlags({ delayMicros, isAged }: BenchOptions): string[] {
