@@ -1,5 +1,5 @@
 import { systemClock } from '@quorate/http2';
-import { KeyValue, PutRequest, RangeResponse } from '@quorate/protocol';
+import { KeyValue, PutRequest, RangeResponse, TxnRequest } from '@quorate/protocol';
 import { Sharing } from '@quorate/sharing';
 import { expect, it } from 'vitest';
 import type { Call } from '../rpc/call.ts';
@@ -27,6 +27,26 @@ it('requests that are complete at the same moment are converted in several turns
   await Promise.all(Array.from({ length: 10 }, () => conversion.toMessage(slowly, large, call)));
   clearImmediate(next);
   expect(turns).toBeGreaterThanOrEqual(8);
+});
+
+it('a request with many operations is converted in many slices, and not beside another one', async () => {
+  const sharing = new Sharing({ clock: systemClock });
+  const run = sharing.turns.run.bind(sharing.turns);
+  const order: unknown[] = [];
+  sharing.turns.run = (account, slices, requireWanted) => {
+    const next = slices.next.bind(slices);
+    slices.next = () => {
+      order.push(slices);
+      return next();
+    };
+    return run(account, slices, requireWanted);
+  };
+  const conversion = new JsonConversion(sharing);
+  const text = JSON.stringify({ success: Array(40_000).fill({ requestRange: { key: 'YQ==' } }) });
+  const encoded = await Promise.all([0, 1].map(() => conversion.toMessage(TxnRequest, text, call)));
+  expect(encoded.map((each) => TxnRequest.decode(each).success.length)).toEqual([40_000, 40_000]);
+  expect(order.length).toBeGreaterThan(100);
+  expect(order.lastIndexOf(order[0])).toBe(order.length / 2 - 1);
 });
 
 it('large requests are refused while too many wait, and small ones are not', async () => {

@@ -1,5 +1,5 @@
 import type { AnyMessageCodec } from '@quorate/protocol';
-import type { Sharing, Slices } from '@quorate/sharing';
+import { Gate, type Sharing, type Slices } from '@quorate/sharing';
 import { etcdError } from '../etcd/etcd-errors.ts';
 import {
   type EncodedMessage,
@@ -13,7 +13,7 @@ import type { Call } from '../rpc/call.ts';
 import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 import { jsonPieces, UnreadMessage } from './json-pieces.ts';
-import { fromJson, parseJson } from './json-reader.ts';
+import { fromJson, fromJsonInSlices, parseJson } from './json-reader.ts';
 import { toJson } from './json-writer.ts';
 
 /** Characters of a request that are converted in a millisecond, if they are as expensive as possible. */
@@ -21,6 +21,9 @@ const requestCharactersPerMs = 2048;
 
 /** Requests up to this length are never refused because of others. */
 const smallRequestCharactersMax = 64 * 1024;
+
+/** Characters of large requests that are converted at the same time. Their objects take many times that much memory. */
+const convertingCharactersMax = 2 * 1024 * 1024;
 
 /** Answers up to this size are converted at once, which takes a few milliseconds. */
 const smallAnswerBytesMax = 256 * 1024;
@@ -34,6 +37,7 @@ const partCharactersMax = 256 * 1024;
  */
 export class JsonConversion {
   readonly #sharing: Sharing;
+  readonly #converting = new Gate({ sizeMax: convertingCharactersMax });
 
   constructor(sharing: Sharing) {
     this.#sharing = sharing;
@@ -41,14 +45,19 @@ export class JsonConversion {
 
   /** Encodes the message that a client has sent as JSON. Refuses a large one if too many wait for their turn. */
   toMessage(codec: AnyMessageCodec, text: string, call: Call): Uint8Array | Promise<Uint8Array> {
-    const convert = () =>
-      this.#run(call, () => codec.encode(fromJson(codec, parseJson(text))), text.length / requestCharactersPerMs);
-    if (text.length <= smallRequestCharactersMax) return convert();
-    const { jsonRequests } = this.#sharing;
+    const expectedMs = text.length / requestCharactersPerMs;
+    if (text.length <= smallRequestCharactersMax)
+      return this.#run(call, () => codec.encode(fromJson(codec, parseJson(text))), expectedMs);
+    const { jsonRequests, turns } = this.#sharing;
     if (text.length > jsonRequests.freeBytes) throw etcdError('too-many-requests');
-    const holding = jsonRequests.holdingOf(accountOf(call));
+    const account = accountOf(call);
+    const holding = jsonRequests.holdingOf(account);
     holding.add(text.length);
-    return (async () => convert())().finally(() => holding.release());
+    const convert = async () => {
+      using _place = await this.#converting.enter(account, text.length);
+      return await turns.run(account, encodeInSlices(codec, text, expectedMs), () => requireWanted(call));
+    };
+    return convert().finally(() => holding.release());
   }
 
   /**
@@ -95,6 +104,14 @@ function requireWanted(call: Call): void {
 function* inOneSlice<Result>(work: () => Result, expectedMs: number): Slices<Result> {
   if (expectedMs > 1) yield expectedMs;
   return work();
+}
+
+/** Parsing and encoding cannot pause, so each has a slice of its own. */
+function* encodeInSlices(codec: AnyMessageCodec, text: string, expectedMs: number): Slices<Uint8Array> {
+  const json = yield* inOneSlice(() => parseJson(text), expectedMs);
+  yield;
+  const message = yield* fromJsonInSlices(codec, json);
+  return yield* inOneSlice(() => codec.encode(message), expectedMs);
 }
 
 /** Undefined at the end. A part ends early where the next chunk of the message is needed. */

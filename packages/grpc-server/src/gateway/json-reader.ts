@@ -1,4 +1,5 @@
 import type { AnyMessageCodec, FieldDescriptor } from '@quorate/protocol';
+import { allAtOnce, type Slices } from '@quorate/sharing';
 
 /** The JSON does not describe a valid message. `message` names the field and the problem. */
 export class JsonMappingError extends Error {
@@ -20,6 +21,9 @@ const valuesMaxOfShortText = 100_000;
  * as `[[[[0,0,0` does not, which costs far more than it took to send.
  */
 const charactersPerValueMin = 5;
+
+/** Fields and elements that are converted in one slice. */
+const sliceValues = 2_000;
 
 /** Every integer with this many digits is too large for 64 bits. Converting millions of digits would take seconds. */
 const digitsMax = 40;
@@ -93,35 +97,49 @@ function endOfString(text: string, start: number): number {
  * `.proto` file or its camel-case form. Unknown fields are ignored, and null means not set. 64-bit integers may be
  * strings or numbers, bytes may use either base64 alphabet, and enums may be names or numbers.
  */
-export function fromJson(codec: AnyMessageCodec, json: unknown, depth = 0): object {
+export function fromJson(codec: AnyMessageCodec, json: unknown): object {
+  return allAtOnce(fromJsonInSlices(codec, json));
+}
+
+/** The same with pauses. `done` counts the fields and elements of the whole message. */
+export function* fromJsonInSlices(
+  codec: AnyMessageCodec,
+  json: unknown,
+  depth = 0,
+  done = { values: 0 },
+): Slices<object> {
   if (depth > depthMax) throw new JsonMappingError(`objects are nested more than ${depthMax} levels deep`);
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
     throw new JsonMappingError(`${codec.typeName} must be a JSON object, not ${shown(json)}`);
   }
   const message: Record<string, unknown> = {};
-  for (const [name, value] of Object.entries(json)) {
+  for (const name of Object.keys(json)) {
+    if (++done.values % sliceValues === 0) yield;
+    const value = (json as Record<string, unknown>)[name];
     const field = codec.fields.find(({ protoName, jsonName }) => protoName === name || jsonName === name);
     if (field === undefined || value === null) continue;
-    if (field.repeated) {
-      if (!Array.isArray(value)) throw invalid(field, value, 'an array');
-      message[field.property] = value
-        .map((element) => valueFromJson(field, element, depth))
-        .filter((element) => element !== undefined);
-    } else if (field.oneof !== undefined) {
-      if (message[field.oneof] !== undefined) {
-        throw new JsonMappingError(`${field.protoName}: another field of its oneof is set already`);
-      }
-      message[field.oneof] = { case: field.property, value: valueFromJson(field, value, depth) };
-    } else {
-      const read = valueFromJson(field, value, depth);
-      if (read !== undefined) message[field.property] = read;
+    if (field.repeated && !Array.isArray(value)) throw invalid(field, value, 'an array');
+    if (field.oneof !== undefined && message[field.oneof] !== undefined) {
+      throw new JsonMappingError(`${field.protoName}: another field of its oneof is set already`);
     }
+    const read = [];
+    for (const element of field.repeated ? (value as unknown[]) : [value]) {
+      if (++done.values % sliceValues === 0) yield;
+      const converted =
+        field.kind === 'message'
+          ? yield* fromJsonInSlices(field.message as AnyMessageCodec, element, depth + 1, done)
+          : scalarFromJson(field, element);
+      if (converted !== undefined) read.push(converted);
+    }
+    if (field.repeated) message[field.property] = read;
+    else if (field.oneof !== undefined) message[field.oneof] = { case: field.property, value: read[0] };
+    else if (read.length > 0) message[field.property] = read[0];
   }
   return codec.create(message);
 }
 
 /** Returns `undefined` for an unknown enum name, which is ignored like an unknown field. */
-function valueFromJson(field: FieldDescriptor, value: unknown, depth: number): unknown {
+function scalarFromJson(field: FieldDescriptor, value: unknown): unknown {
   switch (field.kind) {
     case 'bool':
       if (typeof value !== 'boolean') throw invalid(field, value, 'true or false');
@@ -133,8 +151,6 @@ function valueFromJson(field: FieldDescriptor, value: unknown, depth: number): u
       return bytesFromJson(field, value);
     case 'enum':
       return enumFromJson(field, value);
-    case 'message':
-      return fromJson(field.message as AnyMessageCodec, value, depth + 1);
     default:
       return integerFromJson(field, value);
   }

@@ -50,7 +50,8 @@ export interface Call {
   setTrailers(metadata: Metadata): void;
   /**
    * Keeps back the response or failure of a unary call until the promise settles. Its deadline still applies. A stream
-   * ends at once for its handler, and only its status waits, unless it is cancelled. An `onEnd` listener may ask for that.
+   * ends at once for its handler, and only its status waits, unless it is cancelled. An `onEnd` listener may ask for
+   * that.
    */
   holdResponse?(until: Promise<void>): void;
 }
