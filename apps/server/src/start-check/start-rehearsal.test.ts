@@ -1,13 +1,25 @@
 import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { createCertificate } from '@quorate/certificates';
 import { VirtualClock } from '@quorate/simulated-ports';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { readConfig } from '../config/read-config.ts';
 import { type RunningMember, StartRehearsal } from './start-rehearsal.ts';
 
 const plan = (...words: string[]) => readConfig({ words, environment: {}, readFile: () => '', versionText: () => '' });
 
-/** The checks that fail for a member that runs with `flags`, and whose file now has the settings `edited`. */
-async function failing(given: { flags?: string[]; edited?: string[]; peerCount?: number; peerUrl?: string }) {
+/**
+ * The checks that fail for a member that runs with `flags`, and whose file now has the settings `edited`. It started
+ * with the client port's certificate `first`.
+ */
+async function failing(given: {
+  flags?: string[];
+  edited?: string[];
+  peerCount?: number;
+  peerUrl?: string;
+  first?: string;
+}) {
   const { flags = [], edited, peerCount = 2, peerUrl = 'http://m1:2380' } = given;
   const running = await plan(...flags);
   assert(running.action === 'serve');
@@ -16,7 +28,11 @@ async function failing(given: { flags?: string[]; edited?: string[]; peerCount?:
     config: running.config,
     configFile: edited && { path: import.meta.filename, planWith: () => plan(...edited) },
     isInMemory: true,
-    tls: { peerDialer: undefined, peerListener: undefined },
+    tls: {
+      peerDialer: undefined,
+      peerListener: undefined,
+      clientListener: { identity: () => ({ cert: given.first }) } as never,
+    },
     transport: transport as unknown as RunningMember['transport'],
     membership: { get: () => ({ id: 1n, name: 'm1', peerUrls: [peerUrl], clientUrls: [], isLearner: false }) },
     localAddressOf: () => undefined,
@@ -40,4 +56,38 @@ it('nor would one that no longer listens where they call it', async () => {
   ]);
   expect(await failing({ edited, peerUrl: 'http://m1:2390' })).toEqual([]);
   expect(await failing({ edited, peerUrl: 'http://nat:32380' })).toEqual([]);
+});
+
+it('nor one whose listeners would share a port, or that would not listen where it advertises', async () => {
+  const advertise = '--advertise-client-urls=http://localhost:2379';
+  const moved = '--listen-client-urls=http://localhost:2389';
+  expect(await failing({ edited: ['--listen-metrics-urls=http://localhost:2379'] })).toEqual(['addresses']);
+  expect(await failing({ edited: ['--listen-metrics-urls=http://localhost:2381'] })).toEqual([]);
+  expect(await failing({ edited: [moved, advertise] })).toEqual(['addresses']);
+  expect(await failing({ edited: [moved, '--advertise-client-urls=http://localhost:2389'] })).toEqual([]);
+  expect(await failing({ flags: [moved, advertise], edited: [moved, advertise] })).toEqual([]);
+});
+
+it('nor one whose new certificate its clients would refuse', async () => {
+  const folder = mkdtempSync(`${tmpdir()}/quorate-rehearsal-`);
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const issue = (host: string, fromDays = -1, toDays = 1) => {
+    const inDays = (days: number) => new Date(Date.now() + days * 86_400_000);
+    const [notBefore, notAfter] = [inDays(fromDays), inDays(toDays)];
+    const { certificate, key } = createCertificate({ commonName: 'm1', hosts: [host], notBefore, notAfter });
+    writeFileSync(`${folder}/cert`, certificate);
+    writeFileSync(`${folder}/key`, key);
+    return certificate;
+  };
+  const urls = ['listen', 'advertise'].map((use) => `--${use}-client-urls=https://localhost:2379`);
+  const flags = [...urls, `--cert-file=${folder}/cert`, `--key-file=${folder}/key`];
+  const first = issue('localhost');
+  expect(await failing({ flags, first })).toEqual([]);
+  issue('localhost', -2, -1);
+  expect(await failing({ flags, first })).toEqual(['certificates']);
+  issue('localhost', 1, 2);
+  expect(await failing({ flags, first })).toEqual(['certificates']);
+  const forOtherHost = issue('m2');
+  expect(await failing({ flags, first })).toEqual(['certificates']);
+  expect(await failing({ flags, first: forOtherHost })).toEqual([]);
 });

@@ -1,7 +1,4 @@
-import { once } from 'node:events';
-import { createServer, isIP } from 'node:net';
 import { EncryptionKey } from '@quorate/backup';
-import { listenTcp } from '@quorate/grpc-server';
 import type { MemberState } from '@quorate/member';
 import type { HttpPeerTransport } from '@quorate/peer';
 import { silentLogger, splitList } from '@quorate/ports';
@@ -15,6 +12,8 @@ import type { MemberTls } from '../tls/member-tls.ts';
 import { requireProtection } from '../tls/require-protection.ts';
 import { plannedTls } from '../tls/tls-from-config.ts';
 import { loadTlsMaterial, type TlsSources } from '../tls/tls-material.ts';
+import { isListening, requireBindable } from './check-addresses.ts';
+import { requireAcceptableToClients } from './check-client-certificate.ts';
 import { mayOpen, requireAppendable, requireFiles, requireWritable } from './check-directories.ts';
 import { checkPeers, type Dialing, requireAcceptable } from './check-peers.ts';
 import type { StartProblem } from './start-check.ts';
@@ -25,7 +24,7 @@ export interface RunningMember {
   readonly config: ServerConfig;
   readonly configFile: ConfigFile | undefined;
   readonly isInMemory: boolean;
-  readonly tls: Pick<MemberTls, 'peerDialer' | 'peerListener'>;
+  readonly tls: Pick<MemberTls, 'peerDialer' | 'peerListener' | 'clientListener'>;
   readonly transport: HttpPeerTransport;
   readonly membership: Pick<MemberState['membership'], 'get'>;
   /** The address that connections to peers come from. */
@@ -36,10 +35,12 @@ export interface RunningMember {
 export class StartRehearsal {
   readonly #running: RunningMember;
   readonly #files: StartFiles;
+  readonly #firstClientCertificate: string | undefined;
 
   constructor(running: RunningMember) {
     this.#running = running;
     this.#files = new StartFiles(running.transport.clock);
+    this.#firstClientCertificate = running.tls.clientListener?.identity().cert?.toString();
   }
 
   /** Resolves with the first problem of each step, also if a file system hangs. Runs must not overlap. */
@@ -67,13 +68,15 @@ export class StartRehearsal {
   async #configuration(): Promise<ServerConfig | undefined> {
     const { configFile: file, config, transport } = this.#running;
     if (!file && config.forceNewCluster && transport.peerCount > 0)
-      throw new Error('it runs with --force-new-cluster, so the same command would make it leave the others');
+      throw new Error(
+        'it runs with --force-new-cluster, so the same command would make it leave the others, which then exit',
+      );
     const plan = file && (await this.#files.parse('configuration', [file.path], undefined, file.planWith));
     if (!file || !plan) return undefined;
     if (plan.action !== 'serve')
       throw new Error(`${file.path}: ${plan.action === 'refuse' ? plan.reason : plan.stderr}`);
     if (!plan.config.forceNewCluster || transport.peerCount === 0) return plan.config;
-    throw new Error(`${file.path} sets force-new-cluster, so the member would leave the others`);
+    throw new Error(`${file.path} sets force-new-cluster, so the member would leave the others, which then exit`);
   }
 
   /** Resolves with the options for connections, unless they are those in effect. */
@@ -88,6 +91,12 @@ export class StartRehearsal {
     for (const path of selfSigned) await this.#files.at(path, () => mayOpen(path, 'r'));
     const served = listener && (await this.#material(`${side} listener`, listener));
     const presented = dialer && (await this.#material(`${side} dialer`, dialer.sources));
+    try {
+      if (!isPeer && served?.own)
+        requireAcceptableToClients(served.own, this.#firstClientCertificate, config.advertiseClientUrls);
+    } catch (cause) {
+      throw new Error(`clients would refuse ${listener?.certFile}: ${(cause as Error).message}`, { cause });
+    }
     if (!isPeer || !dialer || !presented || selfSigned.length > 0) return undefined;
     const { tls, transport, membership } = this.#running;
     const peers = [...transport.counters().keys()];
@@ -135,30 +144,19 @@ export class StartRehearsal {
     for (const path of outputs.flat()) await this.#files.at(path, () => requireAppendable(path));
   }
 
-  /** A socket keeps listening on an address that the machine has lost. */
   async #addresses(config: ServerConfig): Promise<void> {
-    this.#requireReachable(config);
-    const urlsOf = (of: ServerConfig) =>
-      [of.listenPeerUrls, of.listenClientUrls, of.listenClientHttpUrls, of.listenMetricsUrls].flat();
-    const own = urlsOf(this.#running.config).map(({ port }) => port);
-    for (const { host, port } of urlsOf(config).filter(({ host }) => isIP(host) !== 0)) {
-      const isOwn = own.includes(port) || config.socketReusePort;
-      if (isOwn && /^(0\.0\.0\.0|::|127\.0\.0\.1)$/.test(host)) continue;
-      const server = createServer((socket) => socket.destroy());
-      await listenTcp(server, { host, port: isOwn ? 0 : port });
-      await once(server.close(), 'close');
-    }
-  }
-
-  /** Throws if the peers call a port or scheme that the member would no longer serve. Behind NAT, it cannot tell. */
-  #requireReachable(config: ServerConfig): void {
-    const { transport, membership } = this.#running;
-    if (transport.peerCount === 0 || config.updatePeerUrls) return;
+    const { config: running, transport, membership } = this.#running;
     const stored = membership.get(transport.identity.memberId)?.peerUrls ?? [];
     const called = stored.map((url) => readUrl(url)).filter((url) => typeof url !== 'string');
-    const fits = ({ listenPeerUrls }: ServerConfig) =>
-      listenPeerUrls.some(({ scheme, port }) => called.some((url) => url.scheme === scheme && url.port === port));
-    if (fits(this.#running.config) && !fits(config))
+    const servesPeers = (of: ServerConfig) => isListening(of.listenPeerUrls, called);
+    if (transport.peerCount > 0 && !config.updatePeerUrls && servesPeers(running) && !servesPeers(config))
       throw new Error(`it would no longer listen at ${stored.join(', ')}, where the other members call it`);
+    const servesClients = (of: ServerConfig) =>
+      isListening([...of.listenClientUrls, ...of.listenClientHttpUrls], config.advertiseClientUrls);
+    if (servesClients(running) && !servesClients(config)) {
+      const advertised = config.advertiseClientUrls.map(({ text }) => text).join(', ');
+      throw new Error(`it would no longer listen at ${advertised}, which it advertises to clients`);
+    }
+    await requireBindable(running, config);
   }
 }
