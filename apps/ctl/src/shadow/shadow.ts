@@ -31,6 +31,8 @@ import { ScratchFolder } from './scratch-folder.ts';
 const tickMs = 250;
 /** In milliseconds. It may have to wait for a compaction, but whoever sends a signal is about to kill the shadow. */
 const lastComparisonMsMax = { afterDuration: 1_200_000, afterSignal: 60_000 };
+/** If the last comparison takes more milliseconds, the shadow says how long it may go on. */
+const quietEndMsMax = 5_000;
 
 const noVerdict = 2;
 const eraseLine = '\r\u001b[K';
@@ -124,11 +126,17 @@ async function shadowMember(context: CommandContext, client: EtcdClient, connect
   else io.interrupted.addEventListener('abort', outlastSignals);
   const startMs = performance.now();
   let endMs = startMs + (durationMs || Number.POSITIVE_INFINITY) + lastComparisonMsMax.afterDuration;
+  let [toldEndMs, stoppingTicks] = [0, 0];
   const timer = setInterval(() => {
     const nowMs = performance.now();
     if (io.interrupted.aborted || (durationMs > 0 && nowMs - startMs >= durationMs)) stopping.abort();
     if (io.interrupted.aborted) endMs = Math.min(endMs, nowMs + lastComparisonMsMax.afterSignal);
     if (nowMs > endMs) ended.abort();
+    if (stopping.signal.aborted && endMs !== toldEndMs && ++stoppingTicks * tickMs > quietEndMsMax) {
+      toldEndMs = endMs;
+      const seconds = Math.ceil((endMs - nowMs) / 1_000);
+      say(`The run is over. The last comparison may take another ${seconds} s; Ctrl-C gives it up sooner`);
+    }
     const usedBytes = process.memoryUsage.rss();
     if (usedBytes > memoryBytesMax) run.giveUp(`the shadow needs ${formatBytes(usedBytes)}: raise --memory-limit`);
     try {
