@@ -10,7 +10,7 @@ export function startFindings({ members }: ClusterView): Finding[] {
   return members.flatMap((member) =>
     [...Map.groupBy(member.start?.problems ?? [], ({ check }) => check)].map(([check, problems]) => {
       const peers = members.filter(({ id }) => problems.some(({ peerId }) => peerId === id));
-      const reasons = [...new Set(problems.map(({ text }) => text.replace(/\.$/, '')))].join('; ');
+      const reasons = [...new Set(problems.map(({ text }) => text.replace(/[.:]$/, '')))].join('; ');
       const seen =
         peers.length > 0
           ? `New connections from ${nameOf(member)} to ${namesOf(peers)} fail, although the old ones work, so a member that is restarted may not rejoin: ${reasons}.`

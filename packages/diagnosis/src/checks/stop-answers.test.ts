@@ -224,7 +224,7 @@ it('the answer for all members names the reasons', async () => {
     'Only m2 or m3 can be stopped now: m2 and m3 cannot reach each other.',
   );
   expect(await textFor({}, {}, problem('keys'))).toBe(
-    'Only m1 or m2 can be stopped now: m3 would not return after a restart.',
+    'Only m1 or m2 can be stopped now: m3 might not return after a restart.',
   );
   expect(await textFor({}, {}, etcd)).toMatch(
     /^Any one member .* Whether m3 would start again could be checked only from outside/,

@@ -98,7 +98,7 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
       : { member, canStop: false, text: `${name} cannot be stopped now: ${reasons}.` };
   });
   const stuck = answers.flatMap(({ member, canReturn }) => (canReturn === false ? [member] : []));
-  const reasons = [reasonsWithout(), stuck.length > 0 ? `${namesOf(stuck)} would not return after a restart` : ''];
+  const reasons = [reasonsWithout(), stuck.length > 0 ? `${namesOf(stuck)} might not return after a restart` : ''];
   const summary = summaryOf(answers, reasons.filter((reason) => reason !== '').join('; '));
   const unchecked = answers.flatMap(({ member, canStop }) =>
     canStop && member.start?.basis === 'outside' ? [member] : [],
@@ -115,7 +115,9 @@ function returnAnswerOf(member: MemberView, view: ClusterView): StopAnswer {
   if (weakness && !weakness.serves && !weakness.isUnknown) return yes;
   const obstacles = [...new Set(obstaclesToReturn(member, view))];
   if (obstacles.length > 0) {
-    const text = `${name} would not return after a restart, although the others would go on: ${obstacles.join('; ')}.`;
+    // With a working link to the leader, it may serve nevertheless.
+    const verb = member.start?.problems.some(({ peerId }) => !peerId) ? 'would' : 'might';
+    const text = `${name} ${verb} not return after a restart, although the others would go on: ${obstacles.join('; ')}.`;
     return { member, canStop: false, canReturn: false, text };
   }
   if (member.start === undefined || member.start.basis === 'stale') {

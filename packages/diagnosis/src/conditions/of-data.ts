@@ -96,7 +96,7 @@ export const ofData = {
       'Stop the member that it names, remove it, and disarm the alarm. Then add it again with an empty data directory. If it names none, or half of the voters, restore the cluster.',
     cases: {
       member:
-        'Stop {name}. Once it is down, run `etcdctl member remove {id}` and `etcdctl alarm disarm`. Then move its data directory aside, run `etcdctl member add {name} --peer-urls={peerUrls}`, and start it with --initial-cluster-state=existing.',
+        'Stop {name}. Once it is down, run `etcdctl member remove {id}` and `etcdctl alarm disarm`. Then move its data directory and any --wal-dir aside, run `etcdctl member add {name} --peer-urls={peerUrls}`, and start it with --initial-cluster-state=existing.',
       removed: 'Run `etcdctl alarm disarm`.',
       'no-majority': undecided,
       unknown: 'This release does not know what it means. See the log of that member.',

@@ -23,8 +23,8 @@ export const ofQuorum = {
       'without-data':
         'Mount its disk if that is missing, and start the others. Only if a majority has lost its data for good, restore a backup, or use --force-new-cluster on an intact member, which loses the writes that it lacks.',
       removed:
-        'To let it join again, run `member add`, then start it with an empty data directory and --initial-cluster-state=existing.',
-      replaced: 'Give it its usual flags and an empty data directory.',
+        'To let it join again, run `member add`, then start it with an empty data directory and --initial-cluster-state=existing. If it has a --wal-dir, that must be empty too.',
+      replaced: 'Give it its usual flags and an empty data directory. If it has a --wal-dir, that must be empty too.',
       marker: 'If it runs, its log says why it waits, such as for a marker file of --auto-replace.',
       unwanted: 'Remove it, if it is not wanted.',
       'second-voter':
@@ -221,7 +221,7 @@ export const ofQuorum = {
       endpoint:
         'Check the endpoints, and whether a member was started with an empty data directory. Either side may be the wrong one: compare their sizes and revisions before you delete anything.',
       founder:
-        'What was written to {member} since is not in the first cluster. Compare the two, and delete no data. To keep the first, stop {member}, move its data directory aside, run `quoratectl member replace {id}` against the others, and start it with all members in --initial-cluster. To keep its data instead, stop the others, and start {member} once with --force-new-cluster.',
+        'What was written to {member} since is not in the first cluster. Compare the two, and delete no data. To keep the first, stop {member}, move its data directory and any --wal-dir aside, run `quoratectl member replace {id}` against the others, and start it with all members in --initial-cluster. To keep its data instead, stop the others, and start {member} once with --force-new-cluster.',
       mismatch:
         'Give all members the same --initial-cluster and --initial-cluster-token. If this one has data from an earlier cluster, move that aside, and start it with an empty --data-dir.',
       called:

@@ -14,7 +14,7 @@ export const ofRestarts = {
         'Give it a valid certificate for its own addresses, with the key that belongs to it and the CA of the others. Members reload the files without a restart.',
       keys: 'Put the key file back or repair its file system, and let the user that runs the member read it.',
       directories:
-        'It also exits at its next snapshot, so stop no other member. Give the directory back to the user that runs it (chown -R), or make its disk writable.',
+        'It also exits at its next snapshot, so stop no other member. Give the directory back to the user that runs it (chown -R), let that user write to it (chmod), or make its disk writable.',
       files:
         'Put the files where the configuration expects them, and give them to the user that runs the member (chown -R).',
       addresses: 'Give the machine its address back, free the port, or correct the URLs that the member listens on.',
