@@ -71,7 +71,7 @@ export function explained(error: unknown, memberDirectory: string): unknown {
   if (!(error instanceof Error && error.name === 'InvariantError')) return error;
   return new FatalMemberError(
     `this member cannot continue (${error.message}): the files in ${memberDirectory} may be an old copy, or those of a disk that ` +
-      `lost data; ${recoveryAdvice}`,
+      `lost data. If it was the leader, those of a member that elected it may be so instead; ${recoveryAdvice}`,
     { cause: error },
   );
 }
