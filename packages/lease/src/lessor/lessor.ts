@@ -382,7 +382,7 @@ export class Lessor implements LeaseKeeper {
   *#listLeases(): Generator<void, bigint[]> {
     const term = this.#term;
     const compare = (a: Lease, b: Lease) => (term && a.deadlineIn(term) - b.deadlineIn(term)) || (a.id < b.id ? -1 : 1);
-    const leases = yield* sortSlices(this.#leases.values(), compare);
+    const leases = yield* sortSlices(this.#leases.snapshot(), compare);
     const ids = new Array<bigint>(leases.length);
     for (const [index, { id }] of leases.entries()) {
       if (index > 0 && index % leaseSliceItems.max === 0) yield;

@@ -101,3 +101,14 @@ it('a list has every lease that stays, and none twice, while others come and go'
   await clock.runTurns();
   expect(await listing).toEqual(ids);
 });
+
+it('a list is of one moment, although each lease gives way to another meanwhile', async () => {
+  const { lessor, clock } = withManyLeases();
+  const listing = lessor.leases();
+  for (let id = 1n; id <= last; id++) {
+    lessor.revoke(id, () => {});
+    lessor.grant(id + last, 10);
+  }
+  await clock.runTurns();
+  expect(await listing).toEqual(Array.from({ length: count }, (_, at) => BigInt(at + 1)));
+});
