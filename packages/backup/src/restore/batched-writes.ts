@@ -1,17 +1,17 @@
 import type { Database, WriteBucket, WriteTransaction } from '@quorate/bbolt';
-import { assert } from '@quorate/ports';
+import { assert, knob } from '@quorate/ports';
 import type { Pace } from '@quorate/sharing';
 
 /** Records are added in order, so that their pages can be filled. The number is etcd's. */
 const fillPercent = 0.9;
 
 /** A transaction is committed after this many changes, or after work on this many bytes. */
-const changesMax = 2000;
+const changesMax = knob('replayedChanges', 2000, 10);
 const bytesMax = 4 * 1024 * 1024;
 /** On a member, also after this many slow reads, because a commit may read a neighbour of each page that has shrunk. */
 const slowReadsMax = 8;
 /** The clock is read after this many steps, or after one that has read a page. */
-const stepsPerPoll = 32;
+const stepsPerPoll = 8;
 
 /** Gathers the steps of a replay into transactions. A commit for each of a day's segments would take hours. */
 export class BatchedWrites implements Disposable {
@@ -70,7 +70,8 @@ export class BatchedWrites implements Disposable {
   async #resume(): Promise<void> {
     const database = this.#database;
     await this.#pace?.pause();
-    if (this.#pace && database.slowReads - this.#slowReadsBefore >= slowReadsMax) this.#commit();
+    const isFull = (this.#transaction?.changes ?? 0) >= changesMax.max;
+    if (isFull || (this.#pace && database.slowReads - this.#slowReadsBefore >= slowReadsMax)) this.#commit();
     if (this.#transaction !== undefined) return;
     await database.commitCapacity();
     this.#transaction = database.beginWrite();
@@ -80,7 +81,7 @@ export class BatchedWrites implements Disposable {
 
   #commitIfFull(bytes: number): void {
     this.#bytes += bytes;
-    if (this.#bytes >= bytesMax || this.transaction.changes >= changesMax) this.#commit();
+    if (this.#bytes >= bytesMax || this.transaction.changes >= changesMax.max) this.#commit();
   }
 
   #commit(): void {

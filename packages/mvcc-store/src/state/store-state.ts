@@ -1,4 +1,4 @@
-import { assert, recoveryAdvice } from '@quorate/ports';
+import { assert, knob, recoveryAdvice } from '@quorate/ports';
 import { mainOf, revisionKey, revisionKeyBytes, subOf, writeRevisionKey } from '@quorate/protocol';
 import type { Backend } from '../backend/backend.ts';
 import type { WrittenSums } from '../hash/written-sums.ts';
@@ -12,7 +12,7 @@ import { RevisionPins } from './revision-pins.ts';
 import { ValueCache } from './value-cache.ts';
 
 /** Leaves to fetch when records are read in order. They have about as many as are read in one go. */
-const leavesAhead = 100;
+const leavesAhead = knob('leavesAhead', 100, 2);
 
 /** Below this share of the file, reading only the pages of a range is faster than reading the file in order. */
 const readAheadShareMin = 1 / 6;
@@ -177,7 +177,7 @@ export class StoreState {
 
   /** If the disk is slow, brings the next records from this key on into memory. Returns undefined if they are there. */
   fetchRecords(from: Uint8Array): Promise<void> | undefined {
-    return this.backend.isSlow ? this.backend.fetch('key', { keys: [from], leaves: leavesAhead }) : undefined;
+    return this.backend.isSlow ? this.backend.fetch('key', { keys: [from], leaves: leavesAhead.max }) : undefined;
   }
 
   /**
