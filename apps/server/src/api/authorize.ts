@@ -40,13 +40,15 @@ export function mayRead(member: Member, name: string, { key, rangeEnd }: Omit<Ke
  * because there can be hundreds of thousands.
  */
 export async function requireReadable(member: Member, caller: Caller, listed: readonly (Uint8Array | bigint)[]) {
+  if (isAdministrator(member, caller)) return;
+  await member.state.store.sharing.reads.run(() => checkEach(member, caller, listed));
+}
+
+function* checkEach(member: Member, caller: Caller, listed: readonly (Uint8Array | bigint)[]): Slices<void> {
   const { permissions } = member.authorization;
-  function* checkEach(): Slices<void> {
-    for (const [index, item] of listed.entries()) {
-      if ((index + 1) % checksPerSlice.max === 0) yield;
-      if (typeof item === 'bigint') permissions.requireLeaseKeys('read', caller, item);
-      else permissions.requireRead(caller, item, emptyBytes);
-    }
+  for (const [index, item] of listed.entries()) {
+    if ((index + 1) % checksPerSlice.max === 0) yield;
+    if (typeof item === 'bigint') permissions.requireLeaseKeys('read', caller, item);
+    else permissions.requireRead(caller, item, emptyBytes);
   }
-  if (!isAdministrator(member, caller)) await member.state.store.sharing.reads.run(checkEach);
 }

@@ -2,7 +2,7 @@ import type { Backend, LeaseKeeper } from '@quorate/mvcc-store';
 import { ShardedMap } from '@quorate/mvcc-store/internal';
 import { type Clock, exponentialBounds, type Failpoints, Histogram, knob, mark } from '@quorate/ports';
 import { fieldTag, LeaseTimeToLiveResponse } from '@quorate/protocol';
-import { type Account, allAtOnce, Sharing, type Slices } from '@quorate/sharing';
+import { type Account, allAtOnce, type HeldBytes, Sharing, type Slices } from '@quorate/sharing';
 import { LeaseError } from '../lease-error.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { deadlineSpreader, Expiry } from './expiry.ts';
@@ -358,11 +358,7 @@ export class Lessor implements LeaseKeeper {
     isAbandoned: () => boolean,
     account: Account | undefined,
   ): Promise<Item[]> {
-    return this.#sharing.reads.run(function* list(held): Slices<Item[]> {
-      for (let wait = held.room(); wait; wait = held.room()) yield wait;
-      held.add(length * itemBytes);
-      return (yield* until(isAbandoned, slices)) ?? [];
-    }, account);
+    return this.#sharing.reads.run((held) => listWithin(held, length, until(isAbandoned, slices)), account);
   }
 
   *#mapKeys<Key>(id: bigint, map: (chunk: KeyChunk) => readonly Key[]): Generator<void, Key[]> {
@@ -396,6 +392,17 @@ export class Lessor implements LeaseKeeper {
     if (lease === undefined) throw new LeaseError('lease-not-found');
     return lease;
   }
+}
+
+/** Waits for memory for a list of this length, and then makes it. */
+function* listWithin<Item>(
+  held: HeldBytes,
+  length: number,
+  slices: Generator<void, Item[] | undefined>,
+): Slices<Item[]> {
+  for (let wait = held.room(); wait; wait = held.room()) yield wait;
+  held.add(length * itemBytes);
+  return (yield* slices) ?? [];
 }
 
 /** Runs slices, and gives up as soon as `isOver` returns true. */

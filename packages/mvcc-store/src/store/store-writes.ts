@@ -1,5 +1,5 @@
 import { Listeners } from '@quorate/ports';
-import type { DeleteRangeRequest, PutRequest, RequestOp, TxnRequest } from '@quorate/protocol';
+import type { DeleteRangeRequest, PutRequest, TxnRequest } from '@quorate/protocol';
 import type { DeleteRangeResult, PutResult, TxnResult } from '../result/results.ts';
 import type { StoreSlices } from '../state/work-slice.ts';
 import { keyBytes } from '../tree-index/key-text.ts';
@@ -44,31 +44,31 @@ export class StoreWrites {
   }
 
   *txn(request: TxnRequest, isAwaited: boolean): Generator<void, TxnResult> {
-    const state = this.#host.state();
-    const { leases, counters } = this.#host;
-    let operations: readonly RequestOp[] = [];
-    const result = yield* this.#write(function* decideAndRun(writing) {
-      const decided = yield* decideTxn(state, request, state.revision, writing.slice);
-      yield* checkTxn(state, leases, decided, writing.slice, isAwaited);
-      operations = decided.operations;
-      return yield* runTxn(state, writing, decided, isAwaited);
-    });
-    counters.countTxn(operations, result.responses);
-    return result;
+    return yield* this.#write((writing) => this.#decideAndRun(writing, request, isAwaited));
   }
 
   *deleteKeys(keys: readonly string[]): Generator<void, number> {
+    yield* this.#write((writing) => this.#deleteAll(writing, keys));
+    return this.#host.state().revision;
+  }
+
+  *#decideAndRun(writing: Writing, request: TxnRequest, isAwaited: boolean): StoreSlices<TxnResult> {
     const state = this.#host.state();
-    const { counters } = this.#host;
-    yield* this.#write(function* deleteAll(writing) {
-      for (const key of keys) {
-        if (writing.slice.isOver) yield* writing.slice.pause();
-        counters.deletes++;
-        const entry = state.index.findAlive(keyBytes(key));
-        if (entry !== 0) writing.delete(entry);
-      }
-    });
-    return state.revision;
+    const decided = yield* decideTxn(state, request, state.revision, writing.slice);
+    yield* checkTxn(state, this.#host.leases, decided, writing.slice, isAwaited);
+    const result = yield* runTxn(state, writing, decided, isAwaited);
+    this.#host.counters.countTxn(decided.operations, result.responses);
+    return result;
+  }
+
+  *#deleteAll(writing: Writing, keys: readonly string[]): StoreSlices<void> {
+    const { index } = this.#host.state();
+    for (const key of keys) {
+      if (writing.slice.isOver) yield* writing.slice.pause();
+      this.#host.counters.deletes++;
+      const entry = index.findAlive(keyBytes(key));
+      if (entry !== 0) writing.delete(entry);
+    }
   }
 
   #write<Result>(run: (writing: Writing) => StoreSlices<Result>): Generator<void, Result> {

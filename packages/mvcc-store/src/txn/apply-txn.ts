@@ -1,5 +1,5 @@
 import { assert } from '@quorate/ports';
-import type { RangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
+import type { Compare, RangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
 import type { HeldBytes, Slices } from '@quorate/sharing';
 import { requireSendable } from '../range/answer-size.ts';
 import { isStreamable } from '../range/range-order.ts';
@@ -14,7 +14,7 @@ import type { LeaseKeeper } from '../store/store-options.ts';
 import { StoreError } from '../store-error.ts';
 import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../write/apply-write.ts';
 import type { Writing } from '../write/writing.ts';
-import { allHold } from './compare.ts';
+import { keyHolds, rangeHolds } from './compare.ts';
 
 /** A txn whose comparisons have been evaluated: the branch to run, and the same for the txns nested in it. */
 export interface DecidedTxn {
@@ -24,17 +24,30 @@ export interface DecidedTxn {
   readonly nested: readonly DecidedTxn[];
 }
 
-/** Evaluates all comparisons, including those of nested txns, at the revision before anything runs. */
+/**
+ * Evaluates all comparisons, including those of nested txns, at the revision before anything runs. No compaction may
+ * pass it meanwhile. The loops in this file count, because a generator would allocate an iterator and each of its results.
+ */
 export function* decideTxn(
   state: StoreState,
   request: TxnRequest,
   revision: number,
   slice: WorkSlice,
 ): StoreSlices<DecidedTxn> {
-  const succeeded = yield* allHold(state, request.compare, revision, slice);
+  let succeeded = true;
+  for (let at = 0; succeeded && at < request.compare.length; at++) {
+    const compare = request.compare[at] as Compare;
+    if (slice.isOver) yield* slice.pause();
+    slice.spend(1);
+    succeeded =
+      compare.rangeEnd.length === 0
+        ? keyHolds(state, compare, state.index.find(compare.key), revision, slice)
+        : yield* rangeHolds(state, compare, revision, slice);
+  }
   const operations = succeeded ? request.success : request.failure;
   const nested: DecidedTxn[] = [];
-  for (const { request: operation } of operations) {
+  for (let at = 0; at < operations.length; at++) {
+    const operation = operations[at]?.request;
     if (operation?.case !== 'requestTxn') continue;
     if (slice.isOver) yield* slice.pause();
     slice.spend(1);
@@ -57,7 +70,8 @@ export function* checkTxn(
   readsRanges = true,
 ): StoreSlices<void> {
   let nestedSeen = 0;
-  for (const { request } of txn.operations) {
+  for (let at = 0; at < txn.operations.length; at++) {
+    const request = txn.operations[at]?.request;
     switch (request?.case) {
       case 'requestRange':
         if (readsRanges) requireKnownOrder(request.value);
@@ -143,7 +157,8 @@ export function* runTxn(
   /** Shared by all puts that return nothing else, because they have the same revision. */
   let plainPut: OperationResult | undefined;
   const { slice } = writing;
-  for (const { request } of txn.operations) {
+  for (let at = 0; at < txn.operations.length; at++) {
+    const request = txn.operations[at]?.request;
     if (slice.isOver) yield* slice.pause();
     slice.spend(1);
     switch (request?.case) {

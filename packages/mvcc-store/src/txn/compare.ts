@@ -7,27 +7,13 @@ import { rangeEndOf } from '../tree-index/key-text.ts';
 /** Stands in for a missing key in comparisons. */
 const missing: KeyValue = KeyValue.create();
 
-/** Whether all comparisons hold at a revision, which no compaction may pass meanwhile; true if there are none. */
-export function* allHold(
+/** Whether a comparison holds for every key in its range. An empty range counts as a missing key. */
+export function* rangeHolds(
   state: StoreState,
-  compares: readonly Compare[],
+  compare: Compare,
   revision: number,
   slice: WorkSlice,
 ): StoreSlices<boolean> {
-  for (const compare of compares) {
-    if (slice.isOver) yield* slice.pause();
-    slice.spend(1);
-    const holds =
-      compare.rangeEnd.length === 0
-        ? keyHolds(state, compare, state.index.find(compare.key), revision, slice)
-        : yield* rangeHolds(state, compare, revision, slice);
-    if (!holds) return false;
-  }
-  return true;
-}
-
-/** Whether a comparison holds for every key in its range. An empty range counts as a missing key. */
-function* rangeHolds(state: StoreState, compare: Compare, revision: number, slice: WorkSlice): StoreSlices<boolean> {
   const { key, rangeEnd, target } = compare;
   const readsValues = target === CompareTarget.Value || target === CompareTarget.Lease;
   let isEmpty = true;
@@ -46,7 +32,13 @@ function missingHolds(compare: Compare): boolean {
 }
 
 /** Compares the key of an entry, which may be 0. The index has all about a latest version but its value and lease. */
-function keyHolds(state: StoreState, compare: Compare, entry: number, revision: number, slice: WorkSlice): boolean {
+export function keyHolds(
+  state: StoreState,
+  compare: Compare,
+  entry: number,
+  revision: number,
+  slice: WorkSlice,
+): boolean {
   const { entries } = state.index;
   if (entry !== 0 && entries.main(entry) <= revision && !entries.isDeleted(entry)) {
     switch (compare.target) {

@@ -76,10 +76,10 @@ class ReadBudget {
   }
 
   *charge({ compare, success, failure }: TxnRequest, writes: boolean, slice: WorkSlice): StoreSlices<void> {
-    for (const comparison of compare) {
+    for (let at = 0; at < compare.length; at++) {
       if (slice.isOver) yield* slice.pause();
       slice.spend(1);
-      this.#chargeCompare(comparison);
+      this.#chargeCompare(compare[at] as Compare);
     }
     if (!writes) return;
     for (let at = 0; at < success.length + failure.length; at++) {

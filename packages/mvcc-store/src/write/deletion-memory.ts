@@ -27,6 +27,15 @@ export function* requireMemoryToDelete(
     throw new StoreError('deletion-beyond-memory');
 }
 
+/** Most requests do not, and need no check. */
+export function mayDeleteRanges(request: RequestOp['request']): boolean {
+  if (request?.case === 'requestTxn')
+    return request.value.success.some(mayDelete) || request.value.failure.some(mayDelete);
+  return request?.case === 'requestDeleteRange' && request.value.rangeEnd.length > 0;
+}
+
+const mayDelete = ({ request }: RequestOp) => mayDeleteRanges(request);
+
 function* bytesOfAll(state: StoreState, operations: readonly RequestOp[], slice: WorkSlice): StoreSlices<number> {
   let bytes = 0;
   for (const { request } of operations) {
