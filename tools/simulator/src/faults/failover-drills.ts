@@ -12,6 +12,9 @@ const calmMs = 100;
 /** Election timeouts in which leadership must have moved to a better member. Earlier handovers make it take longer. */
 const handoverElections = 100;
 
+/** A smaller cache does not even hold the path to a leaf, so each lookup reads several pages again. */
+export const fetchCacheBytesMin = 64 * 1024;
+
 /** Keys whose values of 1 KB exceed the smaller caches of a database. */
 const coldKeys = 200;
 const slowReadMs = 40;
@@ -42,7 +45,7 @@ export class FailoverDrills {
     // Each segment and snapshot costs several syncs. With very many, a slow disk falls behind, whoever leads.
     const { walSegmentBytes, snapshotEntries, databaseCacheBytes } = this.#cluster.settings;
     if (walSegmentBytes > 4096 && snapshotEntries > 5) await this.#slowDisk();
-    if (databaseCacheBytes < coldKeys * 1000) await this.#slowReads();
+    if (databaseCacheBytes >= fetchCacheBytesMin && databaseCacheBytes < coldKeys * 1000) await this.#slowReads();
   }
 
   async #drill(act: (leader: SimulatedMember) => void): Promise<void> {
@@ -124,10 +127,14 @@ export class FailoverDrills {
     slow.stop();
     const leader = await this.#settle();
     if (!leader) return;
+    const slowReadsBefore = slow.disk.slowReads;
     [slow.trouble.readMs, slow.disk.hasSlowReads] = [slowReadMs, true];
     await writeAll(leader, 0);
     const commit = leader.member?.raftStatus().hardState.commit ?? 0;
     await passTime(clock, drainMsMax, violations);
+    // These caches evict most pages of a batch before it is applied. Reading each once more takes its time.
+    const rereadsMax = () => Math.min(slow.disk.slowReads - slowReadsBefore, coldKeys);
+    for (let reads = 0; reads < rereadsMax(); reads++) await passTime(clock, slowReadMs, violations);
     const behind = commit - (slow.member?.status().appliedIndex ?? commit);
     if (behind > 0) violations.add('applying keeps up with slow reads', `${slow.name} is ${behind} entries behind`);
     [slow.trouble.readMs, slow.disk.hasSlowReads] = [0, false];

@@ -13,6 +13,7 @@ import { keepBareQuorum } from './bare-quorum.ts';
 import { briefFaults } from './brief-faults.ts';
 import { Comebacks } from './comebacks.ts';
 import { failEntries } from './failing-entries.ts';
+import { fetchCacheBytesMin } from './failover-drills.ts';
 import { describeFault, type FaultKind, isBrief, isIn, type PlannedFault } from './fault-plan.ts';
 import { mayLoseData } from './may-lose-data.ts';
 import { disarmAlarms, overlapChanges, raiseAlarms } from './odd-requests.ts';
@@ -39,9 +40,6 @@ const backlogEntries = 5_500;
 
 /** How often a member may wait for a single page while its disk is slow, before it fetches many at once. */
 const slowReadsMax = 100;
-
-/** In a smaller cache, pages that were fetched are evicted before they are read. */
-const fetchCacheBytesMin = 64 * 1024;
 
 /** How often to look for processes that have ended and restart them, in milliseconds. */
 const superviseMs = 300;

@@ -84,6 +84,6 @@ export const failoverMutants: readonly Mutant[] = [
     edits: [
       { file: 'packages/member/src/replica/loop/apply-queue.ts', find: 'mayShare && this.#gathered', replace: 'false' },
     ],
-    scenario: drills('applying keeps up with slow reads', { databaseCacheBytes: 16_384 }),
+    scenario: drills('applying keeps up with slow reads', { databaseCacheBytes: 65_536 }),
   },
 ];
