@@ -86,9 +86,8 @@ export class FileThread implements FileCalls {
     const from = this.#usedBytes;
     if (from > sharedBytes / 2) return void this.#waiting.push(() => this.writev(descriptor, sources, at, finish));
     for (const source of sources) {
-      const part = source.subarray(0, sharedBytes - this.#usedBytes);
-      this.#shared.set(part, this.#usedBytes);
-      this.#usedBytes += part.length;
+      // `set` would copy byte by byte into shared memory, unless both sides are aligned alike.
+      this.#usedBytes += Buffer.prototype.copy.call(source, this.#shared, this.#usedBytes);
     }
     this.#send(['write', descriptor, from, this.#usedBytes - from, at], finish);
   }
