@@ -4,6 +4,7 @@ import type { DeleteRangeResult, PutResult, TxnResult } from '../result/results.
 import type { StoreSlices } from '../state/work-slice.ts';
 import { keyBytes } from '../tree-index/key-text.ts';
 import { checkTxn, decideTxn, runTxn } from '../txn/apply-txn.ts';
+import { keyHolds } from '../txn/compare.ts';
 import type { TxnHost } from '../txn/run-read-txn.ts';
 import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../write/apply-write.ts';
 import { interruption, writeInSlices } from '../write/write-in-slices.ts';
@@ -41,6 +42,17 @@ export class StoreWrites {
     const result = yield* this.#write((writing) => applyDeleteRange(this.#host.state(), writing, request));
     this.#host.counters.deletes++;
     return result;
+  }
+
+  /** A txn that comes down to one put, because its only comparison holds. Undefined for any other, without effect. */
+  guardedPut({ compare, success }: TxnRequest): TxnResult | undefined {
+    const [guard, put] = [compare[0], success[0]?.request];
+    if (compare.length > 1 || guard?.rangeEnd.length !== 0 || success.length > 1 || put?.case !== 'requestPut')
+      return undefined;
+    const state = this.#host.state();
+    if (!keyHolds(state, guard, state.index.find(guard.key), state.revision)) return undefined;
+    const value = this.put(put.value);
+    return { revision: value.revision, succeeded: true, responses: [{ case: 'put', value }] };
   }
 
   *txn(request: TxnRequest, isAwaited: boolean): Generator<void, TxnResult> {

@@ -193,6 +193,16 @@ export class Store {
   }
 
   /**
+   * Runs a txn without the cost of slices if it is a put under one condition that holds, as nearly all of Kubernetes'
+   * are. Returns undefined for any other, without effect.
+   *
+   * @internal
+   */
+  guardedPut(request: TxnRequest): TxnResult | undefined {
+    return this.#writes.guardedPut(request);
+  }
+
+  /**
    * Runs a txn that only reads, without blocking the event loop. Throws or rejects with the same errors as its
    * operations, or `too-many-operations` if its comparisons need too many keys. The time is charged to `account`. For
    * `packs` see {@link RangeResult.packed}.

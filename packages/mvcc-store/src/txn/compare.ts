@@ -37,7 +37,7 @@ export function keyHolds(
   compare: Compare,
   entry: number,
   revision: number,
-  slice: WorkSlice,
+  slice?: WorkSlice,
 ): boolean {
   const { entries } = state.index;
   if (entry !== 0 && entries.main(entry) <= revision && !entries.isDeleted(entry)) {
@@ -52,7 +52,7 @@ export function keyHolds(
   }
   const kv = entry === 0 ? undefined : readVersion(state, entry, revision, true);
   if (kv === undefined) return missingHolds(compare);
-  slice.spend(1, kv.length);
+  slice?.spend(1, kv.length);
   return resultHolds(compare, orderOf(compare, KeyValue.decode(kv)));
 }
 

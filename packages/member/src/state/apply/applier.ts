@@ -78,7 +78,7 @@ export class Applier {
           store.deleteRangeSliced(isAwaited ? logged.request : { ...logged.request, prevKv: false }),
         );
       case 'txn':
-        return this.#continue(store.writeTxnSliced(logged.request, isAwaited));
+        return store.guardedPut(logged.request) ?? this.#continue(store.writeTxnSliced(logged.request, isAwaited));
       case 'compaction':
         return { ...store.compact(logged.request.revision), revision: store.revision };
       case 'leaseGrant':
