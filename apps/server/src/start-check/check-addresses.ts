@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createServer, isIP } from 'node:net';
+import { createServer, isIP, isIPv6 } from 'node:net';
 import { listenTcp } from '@quorate/grpc-server';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
@@ -13,9 +13,9 @@ const listsOf = (of: ServerConfig) => [
   of.listenMetricsUrls,
 ];
 
-const isWildcard = (host: string) => host === '0.0.0.0' || host === '::';
+const isWildcard = (host: string) => host === '0.0.0.0' || host === '::' || host === '';
 
-/** Rejects unless the planned addresses can be bound. A socket keeps listening on an address that the machine has lost. */
+/** Rejects unless the planned addresses can be bound. A socket keeps listening on one that the machine has lost. */
 export async function requireBindable(running: ServerConfig, planned: ServerConfig): Promise<void> {
   const shared = sharedAddress(planned);
   if (shared && !sharedAddress(running)) throw new Error(`two of its listeners would need the port of ${shared.text}`);
@@ -34,13 +34,22 @@ export function isListening(listening: readonly Place[], called: readonly Place[
   return listening.some(({ scheme, port }) => called.some((url) => url.scheme === scheme && url.port === port));
 }
 
-/** Within one flag, a plain and a secure URL may share a port. */
+/** A URL whose port another listener needs too. Within one flag for clients, the same address is bound only once. */
 function sharedAddress(config: ServerConfig): EtcdUrl | undefined {
-  const overlap = (a: EtcdUrl, b: EtcdUrl) =>
-    a.port > 0 && a.port === b.port && (a.host === b.host || isWildcard(a.host) || isWildcard(b.host));
-  const lists = config.socketReusePort ? [] : listsOf(config);
-  return lists.flatMap((urls, at) => {
-    const later = lists.slice(at + 1).flat();
-    return later.filter((url) => urls.some((other) => overlap(url, other)));
-  })[0];
+  if (config.socketReusePort) return undefined;
+  const all = listsOf(config).flatMap((urls) => urls.map((url) => ({ url, urls })));
+  return all.find((one, at) =>
+    all.slice(0, at).some((other) => {
+      const isOneListener =
+        one.urls === other.urls && one.urls !== config.listenPeerUrls && one.url.host === other.url.host;
+      return !isOneListener && (covers(one.url, other.url) || covers(other.url, one.url));
+    }),
+  )?.url;
+}
+
+function covers({ host, port }: EtcdUrl, other: EtcdUrl): boolean {
+  if (port === 0 || port !== other.port) return false;
+  // Beside an IPv6 address, this one is bound for IPv4 only.
+  if (host === '0.0.0.0') return !isIPv6(other.host);
+  return host === other.host || isWildcard(host) || (host === 'localhost' && other.host === '127.0.0.1');
 }

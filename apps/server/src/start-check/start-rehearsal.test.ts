@@ -68,6 +68,17 @@ it('nor one whose listeners would share a port, or that would not listen where i
   expect(await failing({ flags: [moved, advertise], edited: [moved, advertise] })).toEqual([]);
 });
 
+it.each([
+  ['--listen-client-urls=http://0.0.0.0:2379,http://127.0.0.1:2379', ['addresses']],
+  ['--listen-metrics-urls=http://127.0.0.1:2379', ['addresses']],
+  ['--listen-metrics-urls=http://:2379', ['addresses']],
+  ['--listen-peer-urls=http://localhost:2380,http://127.0.0.1:2380', ['addresses']],
+  ['--advertise-client-urls=http://localhost:2397', ['addresses']],
+  ['--listen-client-urls=http://127.0.0.1:2379,http://127.0.0.1:2379', []],
+])('%s in the file gives the problems %j', async (flag, problems) => {
+  expect(await failing({ edited: ['--advertise-client-urls=http://localhost:2379', flag] })).toEqual(problems);
+});
+
 it('nor one whose new certificate its clients would refuse', async () => {
   const folder = mkdtempSync(`${tmpdir()}/quorate-rehearsal-`);
   onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -152,10 +152,10 @@ export class StartRehearsal {
     if (transport.peerCount > 0 && !config.updatePeerUrls && servesPeers(running) && !servesPeers(config))
       throw new Error(`it would no longer listen at ${stored.join(', ')}, where the other members call it`);
     const servesClients = (of: ServerConfig) =>
-      isListening([...of.listenClientUrls, ...of.listenClientHttpUrls], config.advertiseClientUrls);
+      isListening([...of.listenClientUrls, ...of.listenClientHttpUrls], of.advertiseClientUrls);
     if (servesClients(running) && !servesClients(config)) {
       const advertised = config.advertiseClientUrls.map(({ text }) => text).join(', ');
-      throw new Error(`it would no longer listen at ${advertised}, which it advertises to clients`);
+      throw new Error(`it would not listen at ${advertised}, which it advertises to clients`);
     }
     await requireBindable(running, config);
   }
