@@ -84,7 +84,7 @@ class Boot {
     },
     fetch: async ({ problem }) => {
       this.#options.logger.error('the database is damaged', { error: problem });
-      const refusal = await fetchWithPatience(this.#options, this.#open);
+      const refusal = await fetchWithPatience(this.#open);
       this.#hasFetched = true;
       return refusal ? { past: 'fetch-tried', problem: `${problem}; ${refusal}` } : { past: 'fetched' };
     },

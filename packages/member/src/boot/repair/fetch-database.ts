@@ -17,8 +17,7 @@ import { membershipChangeOf } from '../../state/cluster/membership.ts';
 import { ConsistentIndex } from '../../state/consistent-index.ts';
 import { problemIn } from '../../state/database-damage.ts';
 import { installedBytesPerMsMin } from '../../state/member-state.ts';
-import type { MemberFiles } from '../boot-log.ts';
-import { startingFingerprint } from '../boot-log.ts';
+import { type MemberFiles, startingFingerprint } from '../boot-log.ts';
 import type { BootOptions } from '../boot-options.ts';
 import { chooseDonors, type Donor } from './choose-donors.ts';
 import { correctFetchedMembers } from './fetched-members.ts';
@@ -80,17 +79,19 @@ export async function fetchDatabase(known: readonly Donor[], options: FetchOptio
 }
 
 /** Fetches a database at a start. Resolves with why that has failed, if it has. */
-export async function fetchWithPatience(options: BootOptions, files: MemberFiles): Promise<string | undefined> {
-  const { index: indexMin, confState } = files.log.snapshot;
-  const peers = await knownPeers({ ...options, ...files });
+export async function fetchWithPatience(options: BootOptions & MemberFiles): Promise<string | undefined> {
+  const { clock, disk, electionMs, logger, layout, log, signal = new AbortController().signal } = options;
+  const { index: indexMin, confState } = log.snapshot;
+  const peers = await knownPeers(options);
   const voters = Math.max(peers.length + 1, confState?.voters.length ?? 0);
-  const wanted = { indexMin, voters, signal: options.signal ?? new AbortController().signal };
-  const { clock, disk, electionMs, logger } = options;
   // The others read their databases before they respond, and those are about as large as this one.
-  const untilMs = clock.monotonicMs() + (await sizeOf(disk, files.layout.databasePath)) / installedBytesPerMsMin;
+  const untilMs = clock.monotonicMs() + (await sizeOf(disk, layout.databasePath)) / installedBytesPerMsMin;
   for (let attempt = 1; ; attempt++) {
-    const refusal = await fetchDatabase(peers, { ...options, ...files, ...wanted }).then(() => undefined, problemIn);
-    const isOver = wanted.signal.aborted || (attempt >= attemptsMin && clock.monotonicMs() >= untilMs);
+    const refusal = await fetchDatabase(peers, { ...options, indexMin, voters, signal }).then(
+      () => undefined,
+      problemIn,
+    );
+    const isOver = signal.aborted || (attempt >= attemptsMin && clock.monotonicMs() >= untilMs);
     if (refusal === undefined || isOver || peers.length === 0) return refusal;
     if (attempt % attemptsMin === 0) logger.warn('cannot repair the damaged database yet', { error: refusal });
     await pause(clock, electionMs);

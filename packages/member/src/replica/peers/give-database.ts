@@ -1,6 +1,5 @@
 import { AlarmType, hexId, type SnapshotBody } from '@quorate/protocol';
-import { snapshotBlobs } from '@quorate/snapshot';
-import { trailerBytes } from '@quorate/snapshot/internal';
+import { snapshotBlobs, trailerBytes } from '@quorate/snapshot';
 import type { DatabaseRequest } from '../../boot/repair/repair-options.ts';
 import type { MemberState } from '../../state/member-state.ts';
 
