@@ -164,11 +164,8 @@ async function requireSameMembers(
     );
   }
   const given = [...named.values()].flat();
-  const spelled =
-    (await peers.respell?.(
-      given,
-      members.flatMap(({ peerUrls }) => peerUrls),
-    )) ?? given;
+  const listed = members.flatMap(({ peerUrls }) => peerUrls);
+  const spelled = (await peers.respell?.(given, listed)) ?? given;
   for (const [name, urls] of named) {
     const known = members.some(({ peerUrls }) =>
       urls.every((url) => peerUrls.includes(spelled[given.indexOf(url)] ?? url)),

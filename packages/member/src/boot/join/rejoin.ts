@@ -132,10 +132,8 @@ export class Rejoin {
     const [{ clock, joiner }, reason] = [this.#options, this.explain(found, why)];
     if (reason !== this.#told.reason || clock.monotonicMs() - this.#told.atMs >= reminderMs) {
       this.#told = { reason, atMs: clock.monotonicMs() };
-      const advice =
-        this.#report.view && this.#report.peers !== 'added'
-          ? {}
-          : { 'what-to-do': adviceOf('member-down/without-data') };
+      const needsAdvice = !this.#report.view || this.#report.peers === 'added';
+      const advice = needsAdvice && { 'what-to-do': adviceOf('member-down/without-data') };
       joiner.logger.warn('this member has no usable data, and waits', { reason, error: found.problem, ...advice });
     }
     await this.rest();

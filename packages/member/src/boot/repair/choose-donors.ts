@@ -78,10 +78,8 @@ function agreeing(responses: readonly DonorHash[], voters: number, revision: num
   // A member without a database may not know the others' ids, so they are numbered.
   const opinions = responses.map((response, at) => ({ ...response, memberId: BigInt(at + 1) }));
   const responding = opinions.filter(({ donor }) => !donor.isLearner).map(({ memberId }) => memberId);
-  const { suspectIds } = judge(
-    opinions,
-    Array.from({ length: voters }, (_, at) => responding[at] ?? 0n),
-  );
+  const voterIds = Array.from({ length: voters }, (_, at) => responding[at] ?? 0n);
+  const { suspectIds } = judge(opinions, voterIds);
   if (opinions.length > 0 && !suspectIds.includes(0n))
     return opinions.filter(({ memberId }) => !suspectIds.includes(memberId));
   const hashes = responses.map(({ donor, hash }) => `${donor.peerUrls.join(',')}: ${hash}`).join('; ');

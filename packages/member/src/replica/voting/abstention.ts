@@ -127,10 +127,8 @@ export class Abstention {
     const { membersOf, booted, node, guard } = this.#options;
     if (!(guard.isNew || booted.recovery.log.doubt) || logTerm <= foundingTerm || !membersOf) return true;
     const known = guard.isNew ? [...booted.bootstrap.members, ...booted.state.membership.list()] : [];
-    void this.#views.ask(
-      peerId,
-      known.flatMap(({ id }) => (id === node.id ? [] : [id])),
-    );
+    const otherIds = known.map(({ id }) => id).filter((id) => id !== node.id);
+    void this.#views.ask(peerId, otherIds);
     if (guard.isNew && this.#views.haveRun.get(node.id)) guard.lostEarlierLog();
     return !guard.hasEnded && this.#views.of(peerId) !== undefined;
   }
