@@ -84,13 +84,11 @@ export async function fetchWithPatience(options: BootOptions & MemberFiles): Pro
   const { index: indexMin, confState } = log.snapshot;
   const peers = await knownPeers(options);
   const voters = Math.max(peers.length + 1, confState?.voters.length ?? 0);
+  const fetchOptions = { ...options, indexMin, voters, signal };
   // The others read their databases before they respond, and those are about as large as this one.
   const untilMs = clock.monotonicMs() + (await sizeOf(disk, layout.databasePath)) / installedBytesPerMsMin;
   for (let attempt = 1; ; attempt++) {
-    const refusal = await fetchDatabase(peers, { ...options, indexMin, voters, signal }).then(
-      () => undefined,
-      problemIn,
-    );
+    const refusal = await fetchDatabase(peers, fetchOptions).then(() => undefined, problemIn);
     const isOver = signal.aborted || (attempt >= attemptsMin && clock.monotonicMs() >= untilMs);
     if (refusal === undefined || isOver || peers.length === 0) return refusal;
     if (attempt % attemptsMin === 0) logger.warn('cannot repair the damaged database yet', { error: refusal });
