@@ -26,7 +26,7 @@ export interface DecidedTxn {
 
 /**
  * Evaluates all comparisons, including those of nested txns, at the revision before anything runs. No compaction may
- * pass it meanwhile. The loops in this file count, because a generator would allocate an iterator and each of its results.
+ * pass it meanwhile. The loops in this file count, because a generator would allocate an iterator and its results.
  */
 export function* decideTxn(
   state: StoreState,
