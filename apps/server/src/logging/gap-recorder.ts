@@ -76,7 +76,7 @@ export class GapRecorder {
 
   /** Whether the output has taken nothing since it lost a line, or its reader is stuck. */
   get isLosing(): boolean {
-    return this.#gap !== undefined || this.#isStuck;
+    return this.#gap !== undefined || this.#paused?.gap !== undefined || this.#isStuck;
   }
 
   get #isStuck(): boolean {
@@ -103,8 +103,14 @@ export class GapRecorder {
     const paused = this.#paused;
     const outcome = paused && this.#output.resume?.();
     if (paused !== undefined && outcome !== 'paused') this.#note(outcome, paused);
-    for (let count = 0; count < chunksPerTurn && this.#paused === undefined && this.#writeNext(); count++);
+    if (paused?.gap !== undefined && outcome !== 'paused' && outcome !== undefined) this.#loseBacklog(paused.gap);
+    else for (let count = 0; count < chunksPerTurn && this.#paused === undefined && this.#writeNext(); count++);
     this.#schedule();
+  }
+
+  /** The output still fails. Trying again at once would never end, and nobody would learn that their lines are lost. */
+  #loseBacklog({ error }: Gap): void {
+    for (let chunk = this.#backlog.take(); chunk; chunk = this.#backlog.take()) this.#end(chunk, lossOf(chunk, error));
   }
 
   /** Lines that wait are still written. A file has them on return, unless it is stuck, since its owner may read it. */
