@@ -94,8 +94,8 @@ export class LeaseTimes {
     throw new Violation('no lease expires early', `lease ${id} ${how} at ${endMs} ms, and not at ${promisedMs} ms`);
   }
 
-  /** Call it regularly, with the leader of the latest term if that is running. */
-  look(leader: Member | undefined): void {
+  /** Call it regularly, with the leader of the latest term if that is running, and by how much its clock is ahead. */
+  look(leader: Member | undefined, aheadMs = 0): void {
     const last = this.#last;
     const [ms, { index }] = [this.#clock.monotonicMs(), this.#model.latest];
     this.#last = leader?.state.lessor.isPrimary ? { leader, term: leader.term, ms, index } : undefined;
@@ -110,7 +110,7 @@ export class LeaseTimes {
       life.leasesMax = Math.max(life.leasesMax, leases.size);
       // With knobs turned, leases expire and are revoked one after the other. Otherwise hundreds a second do.
       const queueSeconds = this.#settings.knobPercent > 0 ? life.leasesMax + 1 : Math.floor(life.leasesMax / 500);
-      if (life.promisedMs > ms) checkTimeLeft(id, life.promisedMs, left, ms, 1 - this.#settings.driftMax);
+      if (life.promisedMs > ms) checkTimeLeft(id, life.promisedMs, left, ms + aheadMs, 1 - this.#settings.driftMax);
       // Checkpoints do not count beside a member that runs etcd, as one does in a drill.
       const isExact =
         this.#isRenewed.get(id) === false && this.#settings.recoveryDrill + this.#settings.leaseDrill === 0;

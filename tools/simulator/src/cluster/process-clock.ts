@@ -57,7 +57,7 @@ export class ProcessClock implements Clock {
   }
 
   monotonicMs(): number {
-    return this.localMs(this.#truth.monotonicMs() + this.#aheadMs);
+    return this.localMs(this.#truth.monotonicMs() + this.aheadMs);
   }
 
   /** The time this clock shows at a given true time. */
@@ -66,7 +66,7 @@ export class ProcessClock implements Clock {
   }
 
   wallMs(): number {
-    return this.#truth.wallMs() + this.#aheadMs + this.#skew.wallOffsetMs + this.#wallJumpMs;
+    return this.#truth.wallMs() + this.aheadMs + this.#skew.wallOffsetMs + this.#wallJumpMs;
   }
 
   /** Makes the wall clock jump, as when a time service or an administrator sets it. The monotonic clock never jumps. */
@@ -76,7 +76,7 @@ export class ProcessClock implements Clock {
 
   setTimer(delayMs: number, callback: () => void): Timer {
     let isCancelled = false;
-    const timer = this.#truth.setTimer(this.#aheadMs + Math.max(0, delayMs) / this.#skew.rate + roundingMs, () =>
+    const timer = this.#truth.setTimer(this.aheadMs + Math.max(0, delayMs) / this.#skew.rate + roundingMs, () =>
       this.#run(() => {
         if (!isCancelled) callback();
       }, false),
@@ -145,13 +145,14 @@ export class ProcessClock implements Clock {
     return ms;
   }
 
-  get #aheadMs(): number {
+  /** By how many true milliseconds its clock is ahead, because it is blocked. */
+  get aheadMs(): number {
     return this.#blocked ? Math.max(0, this.#blocked.sinceMs + this.#blocked.ms - this.#truth.monotonicMs()) : 0;
   }
 
   #unblockLater(): void {
-    this.#truth.setTimer(this.#aheadMs + roundingMs, () => {
-      if (this.#aheadMs > 0) return this.#unblockLater();
+    this.#truth.setTimer(this.aheadMs + roundingMs, () => {
+      if (this.aheadMs > 0) return this.#unblockLater();
       const due = this.#blocked?.due ?? [];
       this.#blocked = undefined;
       for (const run of due) this.#truth.nextTurn(run);

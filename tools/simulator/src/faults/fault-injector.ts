@@ -135,7 +135,8 @@ export class FaultInjector {
     checkNoFalseAlarm(this.#cluster);
     const { leader, rules, leaseTimes, violations } = this.#cluster;
     rules.look(superviseMs);
-    violations.guard(() => leaseTimes.look(leader?.member?.term === rules.latestTerm ? leader.member : undefined));
+    const current = leader?.member?.term === rules.latestTerm ? leader.member : undefined;
+    violations.guard(() => leaseTimes.look(current, leader?.life?.clock.aheadMs));
     if (this.#openAlarms === 0) disarmAlarms(this.#cluster, this.disarmsAll);
     for (const member of this.#cluster.members) if (this.#cluster.wasTold(member)) member.start();
     this.#replaceLost();
