@@ -217,6 +217,21 @@ describe('a log that lost its end is damaged', () => {
     await expectRefused('but was synced up to byte');
   });
 
+  it.each(['five seconds of writes later', 'after closing'])('if somebody had deleted the record, %s', async (when) => {
+    const clock = new VirtualClock();
+    const wal = await create(clock);
+    const append = (after: number) => wal.append(state(0), someEntries(1, after, 1)).then(() => clock.advance(200));
+    await append(0);
+    const older = contents();
+    await disk.remove(`${directory}/synced.tmp`);
+    for (let at = 1; at <= (when === 'after closing' ? 1 : 25); at++) await append(at);
+    if (when === 'after closing') await wal.close();
+    disk.settle();
+    disk.crash('none');
+    disk.place(path, older);
+    await expectRefused('but was synced up to byte');
+  });
+
   it('if it had been opened since', async () => {
     const wal = await create();
     const older = contents();

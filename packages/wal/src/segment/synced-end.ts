@@ -1,5 +1,5 @@
 import { crc32c } from '@quorate/crc32c';
-import type { Clock, Disk, Timer, UrgentDisk } from '@quorate/ports';
+import type { Clock, Disk, DiskFile, Timer, UrgentDisk } from '@quorate/ports';
 
 /** A position in the log: the number of a segment, and bytes from its start. */
 export interface SyncedEnd {
@@ -18,6 +18,9 @@ const fileBytes = 28;
 /** How long the file may lag behind the log, in milliseconds. Under load, one write then covers hundreds of others. */
 const lagMsMax = 200;
 
+/** The file is opened anew after so many writes, and at the end, in case somebody has deleted or replaced it. */
+const keptWritesMax = 25;
+
 /** The position up to which the log is known to have been synced; undefined if the file is missing or damaged. */
 export async function readSyncedEnd(disk: Disk, directory: string): Promise<SyncedEnd | undefined> {
   const path = `${directory}/${syncedEndName}`;
@@ -26,6 +29,15 @@ export async function readSyncedEnd(disk: Disk, directory: string): Promise<Sync
   const file = await disk.open(path, 'read');
   await file.read(bytes, 0).finally(() => file.close());
   return decodeSyncedEnd(bytes);
+}
+
+function encodeSyncedEnd({ sequence, offset, birth }: Required<SyncedEnd>): Buffer {
+  const bytes = Buffer.alloc(fileBytes);
+  bytes.writeBigUInt64LE(BigInt(sequence), 0);
+  bytes.writeBigUInt64LE(BigInt(offset), 8);
+  bytes.writeBigInt64LE(birth, 16);
+  bytes.writeUInt32LE(crc32c(bytes, 0, 0, 24), 24);
+  return bytes;
 }
 
 export function decodeSyncedEnd(bytes: Buffer): SyncedEnd | undefined {
@@ -51,6 +63,14 @@ export async function provenanceOf(disk: Disk, directory: string, end: SyncedEnd
   return (await disk.wasRetouched?.(path)) ? 'retouched' : 'own';
 }
 
+/** `synced.tmp`, open for writing. */
+interface OpenFile {
+  readonly file: DiskFile;
+  readonly birth: bigint;
+  /** The same file, through the ordinary way to the disk. */
+  toSync?: DiskFile;
+}
+
 /**
  * Records how far the log has been synced, because a log that lost its end looks like a shorter one. A position is
  * written only after its sync, so the file may lag, but is never ahead.
@@ -62,6 +82,7 @@ export class SyncedEndWriter {
   readonly #disk: Disk;
   readonly #urgent: UrgentDisk;
   readonly #directory: string;
+  readonly #path: string;
   readonly #clock: Clock | undefined;
   readonly #noSync: boolean;
   #unwritten: SyncedEnd | undefined;
@@ -72,12 +93,18 @@ export class SyncedEndWriter {
   #writing: Promise<void> | undefined;
   /** Set from the start of a write that nobody waits for until the end of its sync. */
   #background: Promise<void> | undefined;
+  /** Stays open between such writes, which would otherwise take seven trips to other threads instead of two. */
+  #kept: OpenFile | undefined;
+  #keptWrites = 0;
+  /** The newest position, if it was written only through `#kept`. */
+  #unsaved: SyncedEnd | undefined;
 
   /** With `noSync`, no position would be true, so the file is removed instead. */
   constructor(disk: Disk, directory: string, clock: Clock | undefined, noSync = false) {
     this.#disk = disk;
     this.#urgent = disk.urgent ?? disk;
     this.#directory = directory;
+    this.#path = `${directory}/${syncedEndName}`;
     this.#clock = noSync ? undefined : clock;
     this.#noSync = noSync;
   }
@@ -94,9 +121,9 @@ export class SyncedEndWriter {
     this.#unwritten = end ?? this.#unwritten;
     if (this.#unwritten === undefined) return;
     if (this.#isDue && this.#writing === undefined && this.#background === undefined) {
-      this.#background = this.#start(this.#unwritten, false)
-        .then(() => this.#syncInBackground())
-        .catch(() => {})
+      this.#background = this.#start(this.#writeKept(this.#unwritten))
+        .then(() => this.#syncKept())
+        .catch(() => this.#closeKept())
         .then(() => (this.#background = undefined));
       return;
     }
@@ -110,25 +137,34 @@ export class SyncedEndWriter {
   /** Writes the position now. */
   async save(end: SyncedEnd): Promise<void> {
     while (this.#writing !== undefined) await this.#writing;
-    await this.#start(end, true);
+    await this.#start(this.#noSync ? this.#disk.remove(this.#path) : this.correct(end));
   }
 
   /** Replaces a position that is no longer true, or rejects. */
-  correct(end: SyncedEnd): Promise<void> {
-    return this.#write(`${this.#directory}/${syncedEndName}`, end, true);
+  async correct(end: SyncedEnd): Promise<void> {
+    this.#unsaved = undefined;
+    const { file, birth } = await this.#open();
+    try {
+      await file.write(encodeSyncedEnd({ ...end, birth }), 0);
+      await file.sync();
+    } finally {
+      await file.close();
+    }
+    await this.#syncName(this.#urgent);
   }
 
   async close(): Promise<void> {
     this.#timer?.cancel();
-    await (this.#unwritten === undefined ? this.#writing : this.save(this.#unwritten));
+    const end = this.#unwritten ?? this.#unsaved;
+    await (end === undefined ? this.#writing : this.save(end));
     await this.#background;
+    await this.#closeKept();
   }
 
-  #start(end: SyncedEnd, syncs: boolean): Promise<void> {
-    const path = `${this.#directory}/${syncedEndName}`;
+  #start(writing: Promise<void>): Promise<void> {
     this.#unwritten = undefined;
     this.#isDue = false;
-    this.#writing = (this.#noSync ? this.#disk.remove(path) : this.#write(path, end, syncs))
+    this.#writing = writing
       // The log itself is intact, and an older position is still true.
       .catch(() => {})
       .then(() => {
@@ -137,27 +173,36 @@ export class SyncedEndWriter {
     return this.#writing;
   }
 
-  async #write(path: string, { sequence, offset }: SyncedEnd, syncs: boolean): Promise<void> {
-    const file = await this.#urgent.open(path, 'create');
+  async #open(): Promise<OpenFile> {
+    const file = await this.#urgent.open(this.#path, 'create');
     try {
-      const bytes = Buffer.alloc(fileBytes);
-      bytes.writeBigUInt64LE(BigInt(sequence), 0);
-      bytes.writeBigUInt64LE(BigInt(offset), 8);
       // Without a clock, this is a tool that prepares a log, which may then be copied to its member.
-      bytes.writeBigInt64LE((this.#clock && (await this.#urgent.birthOf?.(path))) ?? 0n, 16);
-      bytes.writeUInt32LE(crc32c(bytes, 0, 0, 24), 24);
-      await file.write(bytes, 0);
-      if (syncs) await file.sync();
-    } finally {
+      return { file, birth: (this.#clock && (await this.#urgent.birthOf?.(this.#path))) ?? 0n };
+    } catch (error) {
       await file.close();
+      throw error;
     }
-    if (syncs) await this.#syncName(this.#urgent);
   }
 
-  async #syncInBackground(): Promise<void> {
-    const file = await this.#disk.open(`${this.#directory}/${syncedEndName}`, 'read-write');
-    await file.sync().finally(() => file.close());
+  async #writeKept(end: SyncedEnd): Promise<void> {
+    this.#unsaved = end;
+    this.#kept ??= await this.#open();
+    await this.#kept.file.write(encodeSyncedEnd({ ...end, birth: this.#kept.birth }), 0);
+  }
+
+  async #syncKept(): Promise<void> {
+    const kept = this.#kept;
+    if (kept === undefined) return;
+    kept.toSync ??= await this.#disk.open(this.#path, 'read-write');
+    await kept.toSync.sync();
     await this.#syncName(this.#disk);
+    if (++this.#keptWrites === keptWritesMax) await this.#closeKept();
+  }
+
+  async #closeKept(): Promise<void> {
+    const kept = this.#kept;
+    [this.#kept, this.#keptWrites] = [undefined, 0];
+    await Promise.allSettled([kept?.file.close(), kept?.toSync?.close()]);
   }
 
   async #syncName(disk: UrgentDisk): Promise<void> {
