@@ -5,32 +5,49 @@ import type { FileCalls, Finish } from './file-calls.ts';
 /** The most that one call writes. Copying it takes a millisecond, and only the part that is used takes memory. */
 const sharedBytes = 4 * 1024 * 1024;
 
-/** Makes each call that it is sent, and responds with the result, or with the error in an array. */
+/**
+ * Makes each call that it is sent, and responds with the result, or with the error in an array. It sleeps on the number
+ * of calls, which is cheaper than an event loop. A call is in `lone` if that has its number, and otherwise on the port.
+ */
 const threadSource = `
-const { parentPort, workerData: { shared, port } } = process.getBuiltinModule('node:worker_threads');
+const { parentPort, receiveMessageOnPort, workerData } = process.getBuiltinModule('node:worker_threads');
+const { shared, sentCount, lone, port } = workerData;
 const fs = process.getBuiltinModule('node:fs');
 const write = (descriptor, from, bytes, at) => fs.writeSync(descriptor, shared, from, bytes, at);
-port.on('message', ([name, ...values]) => {
+const make = ([name, ...values]) => (name === 'write' ? write : fs[name + 'Sync'])(...values);
+parentPort.postMessage('ready');
+for (let done = 0; ; done = (done + 1) | 0) {
+  while (Atomics.load(sentCount, 0) === done) Atomics.wait(sentCount, 0, done);
   try {
-    port.postMessage((name === 'write' ? write : fs[name + 'Sync'])(...values));
+    const isLone = lone[0] === done;
+    if (isLone) lone[0] = NaN;
+    port.postMessage(isLone ? write(lone[1], lone[2], lone[3], lone[4]) : make(receiveMessageOnPort(port).message));
   } catch (error) {
     port.postMessage([{ ...error, message: error.message }]);
   }
-});
-parentPort.postMessage('ready');`;
+}`;
+
+/** What both threads see. */
+interface SharedMemory {
+  /** The bytes to write. */
+  readonly shared: Uint8Array;
+  readonly sentCount: Int32Array;
+  /** A write that was sent to the idle thread: its number among the calls, and its four arguments. */
+  readonly lone: Float64Array;
+}
 
 /**
  * A thread that makes file calls in order, and nothing else. Node's pool cannot promise that a call begins at once: its
- * queue has no priorities, and a program that embeds a member chooses its size and may fill it. A call costs the same
- * CPU time as there, and the thread takes 7 MB.
+ * queue has no priorities, and a program that embeds a member chooses its size and may fill it. A call costs a little
+ * more CPU time than there, and the thread takes 7 MB.
  */
 export class FileThread implements FileCalls {
   readonly #worker: Worker;
   readonly #port: MessagePort;
-  readonly #shared: Uint8Array;
+  readonly #memory: SharedMemory;
   /** Who waits for the calls that were sent, oldest first. */
   readonly #sent: Finish<never>[] = [];
-  /** Writes that wait for room in `#shared`, which is used from its start again once no call is left. */
+  /** Writes that wait for room in the shared bytes, which are used from their start again once no call is left. */
   #waiting: (() => void)[] = [];
   #usedBytes = 0;
   #failure: Error | undefined;
@@ -38,12 +55,16 @@ export class FileThread implements FileCalls {
 
   /** Rejects if this process may not start threads. Debuggers show `name`. */
   static async start(name: 'wal' | 'log'): Promise<FileThread> {
-    const shared = new Uint8Array(new SharedArrayBuffer(sharedBytes));
+    const memory = {
+      shared: new Uint8Array(new SharedArrayBuffer(sharedBytes)),
+      sentCount: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
+      lone: new Float64Array(new SharedArrayBuffer(5 * Float64Array.BYTES_PER_ELEMENT)).fill(Number.NaN),
+    };
     const { port1, port2 } = new MessageChannel();
     const worker = new Worker(threadSource, {
       name,
       eval: true,
-      workerData: { shared, port: port2 },
+      workerData: { ...memory, port: port2 },
       transferList: [port2],
       // It loads none of the program's hooks, leaves its outputs alone, and does not own the files that it opens.
       execArgv: [],
@@ -54,13 +75,13 @@ export class FileThread implements FileCalls {
       resourceLimits: { maxYoungGenerationSizeMb: 1 },
     });
     await once(worker, 'message');
-    return new FileThread(worker, port1, shared);
+    return new FileThread(worker, port1, memory);
   }
 
-  private constructor(worker: Worker, port: MessagePort, shared: Uint8Array) {
+  private constructor(worker: Worker, port: MessagePort, memory: SharedMemory) {
     this.#worker = worker;
     this.#port = port;
-    this.#shared = shared;
+    this.#memory = memory;
     port.on('message', (response) => this.#receive(response)).unref();
     worker.on('error', (error: Error) => (this.#failure = error));
     worker.on('exit', () => {
@@ -87,7 +108,7 @@ export class FileThread implements FileCalls {
     if (from > sharedBytes / 2) return void this.#waiting.push(() => this.writev(descriptor, sources, at, finish));
     for (const source of sources) {
       // `set` would copy byte by byte into shared memory, unless both sides are aligned alike.
-      this.#usedBytes += Buffer.prototype.copy.call(source, this.#shared, this.#usedBytes);
+      this.#usedBytes += Buffer.prototype.copy.call(source, this.#memory.shared, this.#usedBytes);
     }
     this.#send(['write', descriptor, from, this.#usedBytes - from, at], finish);
   }
@@ -112,8 +133,17 @@ export class FileThread implements FileCalls {
   #send(call: unknown[], finish: Finish<never>): void {
     // A call keeps the process alive, as in the pool.
     if (this.#sent.push(finish) === 1) this.#worker.ref();
-    if (this.#failure === undefined) this.#port.postMessage(call);
+    if (this.#failure === undefined) this.#post(call);
     else process.nextTick(() => this.#finish(this.#failure as Error, undefined));
+  }
+
+  #post(call: unknown[]): void {
+    const { sentCount, lone } = this.#memory;
+    // Nearly all calls are such writes, and a message would add a tenth to their cost.
+    if (this.#sent.length === 1 && call[0] === 'write') lone.set([sentCount[0], ...call.slice(1)] as number[]);
+    else this.#port.postMessage(call);
+    Atomics.add(sentCount, 0, 1);
+    Atomics.notify(sentCount, 0);
   }
 
   #receive(response: unknown): void {
