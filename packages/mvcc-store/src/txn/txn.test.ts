@@ -36,6 +36,39 @@ function readOne(response: OperationResult): unknown {
   }
 }
 
+it('a put under one condition takes a shorter path with the same outcome', async () => {
+  const other = await openTestStore();
+  other.leases.grant(5n);
+  for (const each of [put('a', 'x'), put('b', 'y', { lease: 5n }), put('a', 'z')]) other.store.put(each);
+  const outcome = (of: Store, run: () => unknown) => {
+    let result: unknown;
+    try {
+      result = run();
+    } catch (error) {
+      result = error;
+    }
+    const { puts, putBytes, ranges, txns } = of.counters;
+    return [result, puts, putBytes, ranges, txns, of.txn(txn([], [range('a', 'z')]))];
+  };
+  const guards = [
+    ...[compare('a', 'mod', '>', 0), compare('a', 'mod', '=', 1), compare('a', 'value', '!=', 'none')],
+    ...[compare('none', 'create', '=', 0), compare('none', 'value', '=', ''), compare('b', 'lease', '=', 5n)],
+    compare('a', 'version', '>', 1, 'c'),
+  ];
+  const options = [{}, { prevKv: true }, { lease: 5n }, { lease: 6n }, { ignoreLease: true }];
+  const puts = options.flatMap((each) => [put('a', 'new', each), put('c', 'new', each)]);
+  let shortened = 0;
+  for (const request of guards.flatMap((guard) => puts.map((each) => txn([guard], [each], [range('a')])))) {
+    const short = () => {
+      const result = store.guardedPut(request);
+      if (result !== undefined) shortened++;
+      return result ?? store.txn(request);
+    };
+    expect(outcome(store, short)).toEqual(outcome(other.store, () => other.store.txn(request)));
+  }
+  expect(shortened).toBe(32);
+});
+
 it('a range with an order that etcd does not know is refused before anything is written', () => {
   const { revision } = store;
   const unknown = range('a', '', { sortOrder: 9 as 0 });
