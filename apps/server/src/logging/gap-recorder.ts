@@ -102,15 +102,9 @@ export class GapRecorder {
   resume(): void {
     const paused = this.#paused;
     const outcome = paused && this.#output.resume?.();
-    if (paused !== undefined && outcome !== 'paused') this.#note(outcome, paused);
-    if (paused?.gap !== undefined && outcome !== 'paused' && outcome !== undefined) this.#loseBacklog(paused.gap);
-    else for (let count = 0; count < chunksPerTurn && this.#paused === undefined && this.#writeNext(); count++);
+    if (paused === undefined || (outcome !== 'paused' && this.#note(outcome, paused)))
+      for (let count = 0; count < chunksPerTurn && this.#paused === undefined && this.#writeNext(); count++);
     this.#schedule();
-  }
-
-  /** The output still fails. Trying again at once would never end, and nobody would learn that their lines are lost. */
-  #loseBacklog({ error }: Gap): void {
-    for (let chunk = this.#backlog.take(); chunk; chunk = this.#backlog.take()) this.#end(chunk, lossOf(chunk, error));
   }
 
   /** Lines that wait are still written. A file has them on return, unless it is stuck, since its owner may read it. */
@@ -128,27 +122,27 @@ export class GapRecorder {
   /** Returns whether there may be more to write. */
   #writeNext(): boolean {
     const gap = this.#gap;
-    let failure: Loss | undefined;
-    if (gap !== undefined) {
-      this.#gap = undefined;
-      const outcome = this.#output.write(this.#options.lineFor(gap)) ?? undefined;
-      this.#note(outcome, { gap });
-      if (outcome === 'paused') return false;
-      failure = outcome;
-    }
+    this.#gap = undefined;
+    if (gap && !this.#note(this.#output.write(this.#options.lineFor(gap)) ?? undefined, { gap })) return false;
     const chunk = this.#backlog.take();
     if (chunk === undefined) return false;
-    this.#note(failure ? lossOf(chunk, gap?.error ?? '') : (this.#output.write(chunk.text) ?? undefined), { chunk });
+    this.#note(this.#output.write(chunk.text) ?? undefined, { chunk });
     return this.#backlog.chunks.length > 0;
   }
 
-  #note(outcome: Outcome, { chunk, gap }: { readonly chunk?: Chunk; readonly gap?: Gap }): void {
+  /** Takes the outcome of a chunk, or of the line about a gap. Returns whether the next write may follow at once. */
+  #note(outcome: Outcome, { chunk, gap }: { readonly chunk?: Chunk; readonly gap?: Gap }): boolean {
     this.#paused = undefined;
-    if (outcome === 'paused')
+    if (outcome === 'paused') {
       this.#paused = { sinceMs: performance.now(), ...(chunk && { chunk }), ...(gap && { gap }) };
-    else if (chunk !== undefined) this.#end(chunk, outcome);
-    else if (gap !== undefined && outcome !== undefined)
-      this.#gap = { ...gap, lines: gap.lines + (this.#gap?.lines ?? 0) };
+      return false;
+    }
+    if (chunk !== undefined) this.#end(chunk, outcome);
+    if (gap === undefined || outcome === undefined) return true;
+    // The output still fails. Trying again at once would never end, and nobody would learn that their lines are lost.
+    this.#gap = { ...gap, lines: gap.lines + (this.#gap?.lines ?? 0) };
+    for (let next = this.#backlog.take(); next; next = this.#backlog.take()) this.#end(next, lossOf(next, gap.error));
+    return false;
   }
 
   #end(chunk: Chunk, loss: Loss | undefined): void {

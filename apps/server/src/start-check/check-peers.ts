@@ -1,10 +1,7 @@
-import { X509Certificate } from 'node:crypto';
-import { checkServerName, type TlsConnectOptions, verifyChain } from '@quorate/certificates';
+import type { TlsConnectOptions } from '@quorate/certificates';
 import { lookUpHost } from '@quorate/discovery/internal';
 import { type HttpPeerTransport, PeerClient, type PeerError, PeerHttp } from '@quorate/peer';
-import { readUrl } from '@quorate/ports/internal';
 import { hexId } from '@quorate/protocol';
-import type { TlsMaterial } from '../tls/tls-material.ts';
 import type { StartProblem } from './start-check.ts';
 
 /** Time for a connection, its handshake and one request, in milliseconds. */
@@ -41,16 +38,4 @@ export async function checkPeers(
     return text && transport.activeSinceMs(id) === sinceMs ? [{ check: 'peers', peerId: hexId(id), text }] : [];
   };
   return (await Promise.all([...transport.counters().keys()].map(check)).finally(() => http.close())).flat();
-}
-
-/** Throws if a member with the same authorities would refuse this certificate at all of these URLs. */
-export function requireAcceptable(material: TlsMaterial, urls: readonly string[], serverName?: string): void {
-  const hosts = urls.map((url) => readUrl(url)).map((url) => typeof url !== 'string' && url.isSecure && url.host);
-  const pems = material.parts.pair?.cert.toString().match(/-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----/gs);
-  if (!material.own || !pems || !hosts.every((host) => host !== false)) return;
-  const chain = pems.map((pem) => new X509Certificate(pem));
-  verifyChain(chain, material.authorities(), 'server');
-  const own = material.own.toLegacyObject();
-  const problems = hosts.map((host) => checkServerName(serverName ?? (host || 'localhost'), own));
-  if (problems.length > 0 && !problems.includes(undefined)) throw problems[0];
 }

@@ -13,9 +13,9 @@ import { requireProtection } from '../tls/require-protection.ts';
 import { plannedTls } from '../tls/tls-from-config.ts';
 import { loadTlsMaterial, type TlsSources } from '../tls/tls-material.ts';
 import { isListening, requireBindable } from './check-addresses.ts';
-import { requireAcceptableToClients } from './check-client-certificate.ts';
+import { requireAcceptable, requireAcceptableToClients } from './check-certificates.ts';
 import { mayOpen, requireAppendable, requireFiles, requireWritable } from './check-directories.ts';
-import { checkPeers, type Dialing, requireAcceptable } from './check-peers.ts';
+import { checkPeers, type Dialing } from './check-peers.ts';
 import type { StartProblem } from './start-check.ts';
 import { StartFiles } from './start-files.ts';
 

@@ -42,7 +42,7 @@ export class BatchedWrites implements Disposable {
   async write(bytes: number, step: (transaction: WriteTransaction) => void): Promise<void> {
     await this.#resume();
     step(this.transaction);
-    this.#commitIfFull(bytes);
+    this.#bytes += bytes;
   }
 
   /** The same for work whose length the data chooses. It yields after each record, and may be paused there. */
@@ -54,7 +54,7 @@ export class BatchedWrites implements Disposable {
       pageReads = this.#database.pageReads;
       if (this.#pace?.isOver) await this.#resume();
     }
-    this.#commitIfFull(bytes);
+    this.#bytes += bytes;
   }
 
   /** Resolves when all steps are durable. */
@@ -70,18 +70,13 @@ export class BatchedWrites implements Disposable {
   async #resume(): Promise<void> {
     const database = this.#database;
     await this.#pace?.pause();
-    const isFull = (this.#transaction?.changes ?? 0) >= changesMax.max;
+    const isFull = this.#bytes >= bytesMax || (this.#transaction?.changes ?? 0) >= changesMax.max;
     if (isFull || (this.#pace && database.slowReads - this.#slowReadsBefore >= slowReadsMax)) this.#commit();
     if (this.#transaction !== undefined) return;
     await database.commitCapacity();
     this.#transaction = database.beginWrite();
     this.#slowReadsBefore = database.slowReads;
     this.keys.fillPercent = fillPercent;
-  }
-
-  #commitIfFull(bytes: number): void {
-    this.#bytes += bytes;
-    if (this.#bytes >= bytesMax || this.transaction.changes >= changesMax.max) this.#commit();
   }
 
   #commit(): void {

@@ -55,8 +55,7 @@ export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions, { t
         await turns.run(accountOf(call), rest);
         if (call.cancelled) throw call.signal.reason;
         const { promise, resolve: respond, reject: fail } = Promise.withResolvers<EncodedMessage>();
-        const responder = { respond, fail, ...(call.stream && { stream: call.stream.bind(call) }) };
-        return backend.kv.txn(request, raw, call, responder) ?? promise;
+        return backend.kv.txn(request, raw, call, { respond, fail }) ?? promise;
       };
       return checkAndRun();
     }),

@@ -1,6 +1,20 @@
 import { X509Certificate } from 'node:crypto';
-import { checkServerName } from '@quorate/certificates';
+import { checkServerName, verifyChain } from '@quorate/certificates';
+import { readUrl } from '@quorate/ports/internal';
 import type { EtcdUrl } from '../config/etcd-url.ts';
+import type { TlsMaterial } from '../tls/tls-material.ts';
+
+/** Throws if a member with the same authorities would refuse this certificate at all of these URLs. */
+export function requireAcceptable(material: TlsMaterial, urls: readonly string[], serverName?: string): void {
+  const hosts = urls.map((url) => readUrl(url)).map((url) => typeof url !== 'string' && url.isSecure && url.host);
+  const pems = material.parts.pair?.cert.toString().match(/-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----/gs);
+  if (!material.own || !pems || !hosts.every((host) => host !== false)) return;
+  const chain = pems.map((pem) => new X509Certificate(pem));
+  verifyChain(chain, material.authorities(), 'server');
+  const own = material.own.toLegacyObject();
+  const problems = hosts.map((host) => checkServerName(serverName ?? (host || 'localhost'), own));
+  if (problems.length > 0 && !problems.includes(undefined)) throw problems[0];
+}
 
 /**
  * Throws if clients that connect anew would refuse the certificate of the client port, whatever authority they trust.
