@@ -106,6 +106,30 @@ it('revokes a permission immediately', () => {
   expect(auth.apply('authUserGet', { name: 'u' }, auth.as('root')).roles).toEqual([]);
 });
 
+it("computes a user's permissions again only after a change of that user or its roles", () => {
+  const auth = new TestAuth();
+  auth.addRole('r', [0, 'a']);
+  auth.addRole('s', [0, 'c']);
+  auth.addUser('u', 'r');
+  auth.enable();
+  const ranges = () => auth.store.readableRanges(auth.as('u'));
+  const keys = () => ranges()?.map(({ start }) => Buffer.from(start).toString());
+  const first = ranges();
+  auth.addUser('other', 'r');
+  auth.grant('s', 0, 'e');
+  expect(ranges()).toBe(first);
+  auth.apply('authUserGrantRole', { user: 'u', role: 's' }, auth.as('root'));
+  expect(keys()).toEqual(['a', 'c', 'e']);
+  auth.grant('r', 0, 'g');
+  expect(keys()).toEqual(['a', 'c', 'e', 'g']);
+  auth.apply('authRoleDelete', { role: 's' }, auth.as('root'));
+  auth.addRole('s', [0, 'c']);
+  expect(keys()).toEqual(['a', 'g']);
+  auth.apply('authUserDelete', { name: 'u' }, auth.as('root'));
+  auth.addUser('u');
+  expect(keys()).toEqual([]);
+});
+
 it('protects itself from losing its last administrator', () => {
   const auth = new TestAuth();
   expect(outcome(() => auth.apply('authEnable', {}))).toBe('root-user-missing');

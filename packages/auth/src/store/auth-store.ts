@@ -1,6 +1,6 @@
 import type { Backend } from '@quorate/mvcc-store';
 import type { Logger } from '@quorate/ports';
-import { type Permission, PermissionType } from '@quorate/protocol';
+import { type AuthRole, type AuthUser, type Permission, PermissionType } from '@quorate/protocol';
 import { AuthError } from '../auth-error.ts';
 import { type Caller, root } from '../caller.ts';
 import { KeyRanges } from '../permissions/key-ranges.ts';
@@ -27,11 +27,14 @@ interface UserAccess {
   readonly isRoot: boolean;
   readonly read: KeyRanges;
   readonly write: KeyRanges;
+  /** The records that it was computed from, and the last revision at which they were found to be the current ones. */
+  readonly roles: readonly (AuthRole | undefined)[];
+  revision: number;
 }
 
 /**
  * Users, roles and permissions. Log entries change them in the same way on every member, and every request is checked
- * against them. Each user's permissions are computed once and cached until something changes.
+ * against them. Each user's permissions are computed once and cached until the user or one of its roles changes.
  */
 export class AuthStore {
   readonly #records: AuthRecords;
@@ -39,7 +42,8 @@ export class AuthStore {
   readonly #roles: RoleAdministration;
   readonly #logger: Logger;
   readonly #simpleTokens: SimpleTokens | undefined;
-  readonly #access = new Map<string, UserAccess>();
+  /** A change replaces a record, and never modifies it. */
+  readonly #access = new WeakMap<AuthUser, UserAccess>();
   readonly #listeners = new Set<() => void>();
 
   constructor({ backend, logger, simpleTokens, hashNow }: AuthStoreOptions) {
@@ -60,7 +64,6 @@ export class AuthStore {
     const { revision } = this.#records;
     this.#records.restore(backend);
     if (this.#records.revision !== revision) this.#simpleTokens?.revokeAll();
-    this.#access.clear();
     this.#begin();
     this.#tell();
   }
@@ -210,7 +213,6 @@ export class AuthStore {
   }
 
   #changed(): void {
-    this.#access.clear();
     this.#records.revision++;
   }
 
@@ -245,17 +247,25 @@ export class AuthStore {
   }
 
   #accessOf(name: string): UserAccess | undefined {
-    const known = this.#access.get(name);
-    if (known !== undefined) return known;
     const user = this.#records.user(name);
     if (user === undefined) return undefined;
-    const permissions = user.roles.flatMap((role) => this.#records.role(role)?.keyPermission ?? []);
+    const { revision } = this.#records;
+    const known = this.#access.get(user);
+    if (known?.revision === revision) return known;
+    const roles = user.roles.map((role) => this.#records.role(role));
+    if (known?.roles.every((role, at) => role === roles[at])) {
+      known.revision = revision;
+      return known;
+    }
+    const permissions = roles.flatMap((role) => role?.keyPermission ?? []);
     const access: UserAccess = {
       isRoot: user.roles.includes(root),
       read: rangesOf(permissions, PermissionType.Read),
       write: rangesOf(permissions, PermissionType.Write),
+      roles,
+      revision,
     };
-    this.#access.set(name, access);
+    this.#access.set(user, access);
     return access;
   }
 }
