@@ -1,5 +1,5 @@
 import type { Call } from '@quorate/grpc-server';
-import { RangeRequest, RangeResponse, ResponseHeader } from '@quorate/protocol';
+import { DeleteRangeRequest, RangeRequest, RangeResponse, ResponseHeader, services } from '@quorate/protocol';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ClusterView } from '../cluster-view.ts';
 import { FakeMember } from '../testdata/fake-member.ts';
@@ -13,15 +13,19 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A cache that has answered ten reads of one key at the same time. */
-async function afterConcurrentReads() {
+const keysOf = ([key = '', end = '']: string[]) => ({ key: Buffer.from(key), rangeEnd: Buffer.from(end) });
+
+/** A cache that has answered ten reads of each range at the same time. */
+async function afterConcurrentReads(ranges = [['k', '']]) {
   const member = new FakeMember();
   const hub = new SharedWatches(member.upstream, new ClusterView(), undefined);
   const cache = new RangeCache(hub, 1_000_000);
-  const request = RangeRequest.encode(RangeRequest.create({ key: Buffer.from('k'), serializable: true }));
   const response = RangeResponse.encode(RangeResponse.create({ header: ResponseHeader.create({ revision: 1 }) }));
   const call = { header: () => undefined } as unknown as Call;
-  await Promise.all(Array.from({ length: 10 }, () => cache.answer(request, call, async () => response)));
+  for (const range of ranges) {
+    const request = RangeRequest.encode(RangeRequest.create({ ...keysOf(range), serializable: true }));
+    await Promise.all(Array.from({ length: 10 }, () => cache.answer(request, call, async () => response)));
+  }
   await vi.advanceTimersByTimeAsync(0);
   return { member, hub, cache };
 }
@@ -37,4 +41,19 @@ it('an answer that nobody asks for again gives up its watch', async () => {
   const { member, cache } = await afterConcurrentReads();
   await vi.advanceTimersByTimeAsync(11_000);
   expect([cache.size, member.streams.size]).toEqual([0, 0]);
+});
+
+it.each([
+  ['a', '', 3],
+  ['b', '', 2],
+  ['bb', '', 3],
+  ['y', '', 3],
+  ['c', '', 4],
+  ['a', 'bb', 1],
+  ['c', '\0', 3],
+])('a write of %s to %j leaves %i answers', async (key, end, left) => {
+  const { cache } = await afterConcurrentReads([['a'], ['b'], ['b', 'c'], ['x', '\0']]);
+  const request = DeleteRangeRequest.encode(DeleteRangeRequest.create(keysOf([key, end])));
+  cache.written(services['etcdserverpb.KV'].DeleteRange.path, request);
+  expect(cache.size).toBe(left);
 });

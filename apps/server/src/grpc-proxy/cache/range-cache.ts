@@ -21,6 +21,9 @@ const answerBytesMax = 64 * 1_024;
  */
 const ageMsMax = 10_000;
 
+/** No key is empty. */
+const ofRanges = '';
+
 /**
  * Caches the answers to repeated serializable reads. An answer is kept as long as a watch reports no change to its
  * range, no matter who writes. Callers with a token are not served from the cache, because the members must check what
@@ -31,6 +34,8 @@ export class RangeCache {
   readonly #bytesMax: number;
   #bytes = 0;
   readonly #answers = new Map<string, CachedAnswer>();
+  /** The IDs of the answers, by `groupOf` their keys, so that a put need not look at all of them. */
+  readonly #groups = new Map<string, Set<string>>();
   /** Requests that arrived once. Only a second one makes it worthwhile to watch the range and keep the answer. */
   readonly #seen = new Set<string>();
   hits = 0;
@@ -68,8 +73,15 @@ export class RangeCache {
    * before the watch reports the change.
    */
   written(path: string, request: Uint8Array): void {
-    const ranges = this.size === 0 ? [] : writtenRanges(stepOf(path, request));
-    for (const [id, { keys }] of this.#answers) if (ranges.some((range) => overlap(range, keys))) this.#forget(id);
+    for (const range of this.size === 0 ? [] : writtenRanges(stepOf(path, request))) {
+      const group = groupOf(range);
+      const groups = group === ofRanges ? this.#groups.keys() : [group, ofRanges];
+      for (const each of groups) {
+        for (const id of this.#groups.get(each) ?? []) {
+          if (overlap(range, (this.#answers.get(id) as CachedAnswer).keys)) this.#forget(id);
+        }
+      }
+    }
   }
 
   clear(): void {
@@ -91,6 +103,7 @@ export class RangeCache {
       if (this.#answers.get(id) === cached) this.#forget(id);
     });
     this.#answers.set(id, cached);
+    this.#groups.set(groupOf(keys), (this.#groups.get(groupOf(keys)) ?? new Set<string>()).add(id));
     this.#bytes += bytesOf(id, cached);
     while (this.#answers.size > answersMax || this.#bytes > this.#bytesMax) this.#forget(oldest(this.#answers));
     if (this.#answers.get(id) !== cached) return;
@@ -102,6 +115,8 @@ export class RangeCache {
     const answer = this.#answers.get(id);
     this.#answers.delete(id);
     if (answer === undefined) return;
+    const group = this.#groups.get(groupOf(answer.keys));
+    if (group?.delete(id) && group.size === 0) this.#groups.delete(groupOf(answer.keys));
     this.#bytes -= bytesOf(id, answer);
     answer.expiry.cancel();
     this.#hub.leave(answer);
@@ -113,6 +128,11 @@ function stepOf(path: string, request: Uint8Array): RequestOp {
   if (path === Put.path) return { request: { case: 'requestPut', value: Put.request.decode(request) } };
   if (path === Txn.path) return { request: { case: 'requestTxn', value: Txn.request.decode(request) } };
   return { request: { case: 'requestDeleteRange', value: DeleteRange.request.decode(request) } };
+}
+
+/** A single key as text. All longer ranges share one group. */
+function groupOf({ key, rangeEnd }: KeyRange): string {
+  return rangeEnd.length > 0 ? ofRanges : Buffer.from(key).toString('latin1');
 }
 
 function bytesOf(id: string, { bytes }: CachedAnswer): number {
