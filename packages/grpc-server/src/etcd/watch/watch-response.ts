@@ -6,12 +6,15 @@ import {
   type ResponseHeader,
   readLength,
   tagOf,
+  varintSizeBigint,
   WatchResponse,
   wireType,
   writeBytes,
   writeVarint,
+  writeVarintBigint,
 } from '@quorate/protocol';
 
+const watchIdTag = tagOf(2, wireType.varint);
 const eventsTag = tagOf(11, wireType.delimited);
 
 /** The fields of a watch response other than its events. Omitted fields are zero. */
@@ -32,25 +35,28 @@ export function encodeWatchResponse(head: WatchResponseHead): Uint8Array {
 
 /**
  * Encodes responses with events. Watchers of the same keys receive the same array in the same turn, so the events field
- * is encoded only for the first of them. Most streams have one watcher, and then the rest of the response is the same
- * too.
+ * is encoded only for the first of them, and so is the header.
  */
 export class EventsEncoder {
   #lastEvents: readonly Uint8Array[] | undefined;
   #lastField: Uint8Array = emptyBytes;
   #lastHead: Uint8Array = emptyBytes;
   #lastHeader: ResponseHeader | undefined;
-  #lastWatchId = 0n;
 
   /** The other fields of a response with events. */
   head(header: ResponseHeader, watchId: bigint): Uint8Array {
     const last = this.#lastHeader;
-    if (last?.revision !== header.revision || last.raftTerm !== header.raftTerm || this.#lastWatchId !== watchId) {
+    if (last?.revision !== header.revision || last.raftTerm !== header.raftTerm) {
       this.#lastHeader = header;
-      this.#lastWatchId = watchId;
-      this.#lastHead = encodeWatchResponse({ header, watchId });
+      this.#lastHead = encodeWatchResponse({ header, watchId: 0n });
     }
-    return this.#lastHead;
+    const shared = this.#lastHead;
+    if (watchId === 0n) return shared;
+    const head = new Uint8Array(shared.length + 1 + varintSizeBigint(watchId));
+    head.set(shared);
+    head[shared.length] = watchIdTag;
+    writeVarintBigint(head, shared.length + 1, watchId);
+    return head;
   }
 
   pack(events: readonly Uint8Array[]): PackedEvents {
