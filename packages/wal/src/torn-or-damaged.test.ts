@@ -232,6 +232,24 @@ describe('a log that lost its end is damaged', () => {
     await expectRefused('but was synced up to byte');
   });
 
+  it('if the record had been deleted, and came back with a new segment', async () => {
+    const clock = new VirtualClock();
+    const wal = await create(clock);
+    const append = (after: number, bytes?: number) =>
+      wal.append(state(0), someEntries(1, after, 1, bytes)).then(() => clock.advance(200));
+    await append(0);
+    await disk.remove(`${directory}/synced.tmp`);
+    await append(1, segmentBytes);
+    await append(2);
+    const newest = `${directory}/0000000000000001-0000000000000003.wal`;
+    const older = disk.contents(newest) as Uint8Array;
+    await append(3);
+    disk.settle();
+    disk.crash('none');
+    disk.place(newest, older);
+    await expectRefused('but was synced up to byte');
+  });
+
   it('if it had been opened since', async () => {
     const wal = await create();
     const older = contents();

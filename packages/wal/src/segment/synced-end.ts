@@ -95,7 +95,7 @@ export class SyncedEndWriter {
   #background: Promise<void> | undefined;
   /** Stays open between such writes, which would otherwise take seven trips to other threads instead of two. */
   #kept: OpenFile | undefined;
-  #keptWrites = 0;
+  #keptWritesLeft = 0;
   /** The newest position, if it was written only through `#kept`. */
   #unsaved: SyncedEnd | undefined;
 
@@ -121,9 +121,11 @@ export class SyncedEndWriter {
     this.#unwritten = end ?? this.#unwritten;
     if (this.#unwritten === undefined) return;
     if (this.#isDue && this.#writing === undefined && this.#background === undefined) {
+      const closed = this.#keptWritesLeft-- > 0 ? undefined : this.#closeKept();
       this.#background = this.#start(this.#writeKept(this.#unwritten))
         .then(() => this.#syncKept())
-        .catch(() => this.#closeKept())
+        .catch(() => (this.#keptWritesLeft = 0))
+        .then(() => closed)
         .then(() => (this.#background = undefined));
       return;
     }
@@ -142,7 +144,8 @@ export class SyncedEndWriter {
 
   /** Replaces a position that is no longer true, or rejects. */
   async correct(end: SyncedEnd): Promise<void> {
-    this.#unsaved = undefined;
+    // This may create another file than the one that is kept open.
+    [this.#unsaved, this.#keptWritesLeft] = [undefined, 0];
     const { file, birth } = await this.#open();
     try {
       await file.write(encodeSyncedEnd({ ...end, birth }), 0);
@@ -196,12 +199,11 @@ export class SyncedEndWriter {
     kept.toSync ??= await this.#disk.open(this.#path, 'read-write');
     await kept.toSync.sync();
     await this.#syncName(this.#disk);
-    if (++this.#keptWrites === keptWritesMax) await this.#closeKept();
   }
 
   async #closeKept(): Promise<void> {
     const kept = this.#kept;
-    [this.#kept, this.#keptWrites] = [undefined, 0];
+    [this.#kept, this.#keptWritesLeft] = [undefined, keptWritesMax - 1];
     await Promise.allSettled([kept?.file.close(), kept?.toSync?.close()]);
   }
 

@@ -46,7 +46,9 @@ export class EventsEncoder {
   /** The other fields of a response with events. */
   head(header: ResponseHeader, watchId: bigint): Uint8Array {
     const last = this.#lastHeader;
-    if (last?.revision !== header.revision || last.raftTerm !== header.raftTerm) {
+    // A proxy names whichever member has responded last.
+    const isOtherMember = last?.memberId !== header.memberId || last.clusterId !== header.clusterId;
+    if (isOtherMember || last.revision !== header.revision || last.raftTerm !== header.raftTerm) {
       this.#lastHeader = header;
       this.#lastHead = encodeWatchResponse({ header, watchId: 0n });
     }
