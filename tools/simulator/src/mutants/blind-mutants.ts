@@ -187,8 +187,13 @@ export const blindMutants: readonly Mutant[] = [
     'cached permissions outlive a snapshot',
     {
       file: 'packages/auth/src/store/auth-store.ts',
-      find: '    this.#access.clear();\n    this.#begin();',
-      replace: '    this.#begin();',
+      find: '    this.#records.restore(backend);',
+      replace: `const cached = this.#records.userNames().map((name) => [name, this.#accessOf(name)]);
+        this.#records.restore(backend);
+        for (const [name, access] of cached) {
+          const user = this.#records.user(name);
+          if (user) this.#access.set(user, { ...access, revision: this.#records.revision });
+        }`,
     },
     wrongState,
   ),
