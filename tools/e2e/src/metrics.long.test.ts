@@ -18,7 +18,8 @@ const momentary =
   /_inflights?(_total)?$|_in_progress_total$|_pending(_events_total)?$|_slow_watcher_total$|_open_read_transactions$|_heartbeat_send_failures_total$/;
 
 /**
- * The metrics in the dashboard and the alerts, except those that need growth, TLS, `--backup-to` or `--metrics-names`.
+ * The metrics in the dashboard and the alerts, except those that need growth, TLS, `--backup-to`, `--metrics-names`, or
+ * a second cluster, which a scenario of signals has.
  */
 function metricsShown(): string[] {
   const texts = ['deploy/grafana/quorate.json', 'deploy/prometheus/quorate.rules.yml'].map((path) =>
@@ -26,7 +27,7 @@ function metricsShown(): string[] {
   );
   const names = texts.join().match(/\b(?:etcd|grpc_server|quorate|process)_\w+/g) ?? [];
   return [...new Set(names.map((name) => name.replace(/_bucket$/, '')))].filter(
-    (name) => !/^quorate_(backup|certificate|peer_urls|prefix|space|user)_/.test(name),
+    (name) => !/^quorate_(backup|certificate|foreign|peer_urls|prefix|space|user)_/.test(name),
   );
 }
 
