@@ -144,7 +144,9 @@ function evidenceIn(message: RaftMessage, node: RawNode): LogEvidence | undefine
 
 /** The last of the leader's entries up to `indexMax` whose term the message tells. */
 function lastToldUpTo(indexMax: number, { type, index, logTerm, entries, snapshot }: RaftMessage) {
-  const appended = () => entries[Math.min(entries.length, indexMax - index) - 1] ?? { index, term: logTerm };
-  const told = type === MessageType.MsgApp ? appended() : type === MessageType.MsgSnap ? snapshot?.metadata : undefined;
+  // Every append passes here, and V8 looks up a negative index slowly, as a name.
+  const count = Math.min(entries.length, indexMax - index);
+  const appended = count > 0 ? entries[count - 1] : { index, term: logTerm };
+  const told = type === MessageType.MsgApp ? appended : type === MessageType.MsgSnap ? snapshot?.metadata : undefined;
   return told && told.index > 0 && told.index <= indexMax ? told : undefined;
 }
