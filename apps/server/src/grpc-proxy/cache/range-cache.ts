@@ -103,7 +103,8 @@ export class RangeCache {
       if (this.#answers.get(id) === cached) this.#forget(id);
     });
     this.#answers.set(id, cached);
-    this.#groups.set(groupOf(keys), (this.#groups.get(groupOf(keys)) ?? new Set<string>()).add(id));
+    const group = groupOf(keys);
+    this.#groups.set(group, (this.#groups.get(group) ?? new Set<string>()).add(id));
     this.#bytes += bytesOf(id, cached);
     while (this.#answers.size > answersMax || this.#bytes > this.#bytesMax) this.#forget(oldest(this.#answers));
     if (this.#answers.get(id) !== cached) return;
@@ -115,8 +116,9 @@ export class RangeCache {
     const answer = this.#answers.get(id);
     this.#answers.delete(id);
     if (answer === undefined) return;
-    const group = this.#groups.get(groupOf(answer.keys));
-    if (group?.delete(id) && group.size === 0) this.#groups.delete(groupOf(answer.keys));
+    const group = groupOf(answer.keys);
+    const ids = this.#groups.get(group);
+    if (ids?.delete(id) && ids.size === 0) this.#groups.delete(group);
     this.#bytes -= bytesOf(id, answer);
     answer.expiry.cancel();
     this.#hub.leave(answer);
