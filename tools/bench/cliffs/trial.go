@@ -89,7 +89,7 @@ func (t *trial) record(r result) {
 	if r.RoundTrips > 0 {
 		note = fmt.Sprintf("%.1f round trips", r.RoundTrips)
 	}
-	fmt.Printf("%-36s size %6d %7d ops %11.1f µs CPU %11.1f in main %11.1f µs wall %5d MB %s\n",
+	fmt.Printf("%-36s size %6d %7d ops %11.1f µs CPU %11.1f in main %11.1f µs wall %5d MiB %s\n",
 		r.Case+"/"+r.Step, r.Size, r.Operations, r.CPUMicros, r.MainMicros, r.WallMicros, r.MemoryMB, note)
 }
 

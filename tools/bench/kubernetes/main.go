@@ -47,8 +47,9 @@ var figures = map[string]float64{}
 // What -json writes.
 var result any = figures
 
-// measure runs one phase and prints what clients saw and what the members used.
-func measure(c *cluster, name string, phase func()) {
+// measure runs one phase and prints what clients saw and what the members used. Afterwards, drain waits for the requests that
+// are still under way, so that a stall at the end counts for the phase that has caused it.
+func measure(c *cluster, name string, phase, drain func()) {
 	before, peak := map[int]usage{}, 0.0
 	for _, m := range c.members {
 		before[m.Pid] = usageOf(m.Pid)
@@ -73,7 +74,6 @@ func measure(c *cluster, name string, phase func()) {
 		}
 	}
 	took := time.Since(start).Seconds()
-	ms, errors := seen.take()
 	var all usage
 	disk = written() - disk
 	for _, m := range c.members {
@@ -81,12 +81,14 @@ func measure(c *cluster, name string, phase func()) {
 		all.cpu += now.cpu - then.cpu
 		all.mainThread = max(all.mainThread, now.mainThread-then.mainThread)
 	}
+	drain()
+	ms, errors := seen.take()
 	serial := all.mainThread
 	if isFullLoad && !isQuorate {
 		serial = <-profiled * took
 	}
 	status, failed := c.status(c.members[0]), 0
-	fmt.Printf("%s: %.1f s; members %.2f cores (busiest main thread %.2f), generator %.2f; written %.0f MB/s; peak %.0f MB; database %d MB; elections %d\n", name, took,
+	fmt.Printf("%s: %.1f s; members %.2f cores (busiest main thread %.2f), generator %.2f; written %.0f MB/s; peak %.0f MiB; database %d MB; elections %d\n", name, took,
 		all.cpu/took, all.mainThread/took, (usageOf(os.Getpid()).cpu-own.cpu)/took, disk/took, peak, status.DbSize/1e6, status.RaftTerm-term)
 	for _, what := range slices.Sorted(maps.Keys(ms)) {
 		v := ms[what]
@@ -217,7 +219,7 @@ func run(c *cluster, start func(*member, string)) {
 			var n atomic.Int64
 			crowd(64, func() bool { return n.Add(1) <= int64(len(k.revisions)) }, k.write)
 		}
-	})
+	}, func() {})
 	for server := range 3 {
 		go pod.watch(bg, server)
 		go lease.watch(bg, server)
@@ -347,15 +349,15 @@ func run(c *cluster, start func(*member, string)) {
 		}
 		c.chill()
 		ctx, stop := context.WithCancel(bg)
+		var load sync.WaitGroup
 		// Nobody could respond while an only member restarts.
 		if !strings.HasPrefix(name, "most-") && (name != "restart" || *size > 1) {
-			go at(ctx, *podRate, pod.write)
-			go at(ctx, *leaseRate, lease.write)
-			go at(ctx, readRate, pod.consistentRead)
+			load.Go(func() { at(ctx, *podRate, pod.write) })
+			load.Go(func() { at(ctx, *leaseRate, lease.write) })
+			load.Go(func() { at(ctx, readRate, pod.consistentRead) })
 		}
 		time.Sleep(2 * time.Second)
-		measure(c, name, all[name])
-		stop()
+		measure(c, name, all[name], func() { stop(); load.Wait() })
 		time.Sleep(time.Second)
 		if strings.HasPrefix(name, "restore") {
 			remove(c.dir + "/restored")

@@ -84,6 +84,6 @@ func runQuiet(c *cluster, startAll func(time.Duration)) {
 		case "aged":
 			client.run(age - time.Since(started))
 		}
-		measure(c, name, phase)
+		measure(c, name, phase, func() {})
 	}
 }

@@ -27,7 +27,7 @@ export function cliffsTable(measurements: readonly Measurement[]): string {
     return { ratio, cells: [name, ...both(costOf), ratioText(ratio), ratioText(growth), ...both((it) => it.memoryMB)] };
   });
   rows.sort((left, right) => (right.ratio ?? 0) - (left.ratio ?? 0));
-  const head = [`µs of CPU or round trips, scale ${largest}`, 'quorate', 'etcd', 'ratio', 'growth', 'MB', 'etcd’s'];
+  const head = [`µs of CPU or round trips, scale ${largest}`, 'quorate', 'etcd', 'ratio', 'growth', 'MiB', 'etcd’s'];
   return [layOut([head, ...rows.map(({ cells }) => cells)], 1), ...cliffFailures(measurements)].join('\n');
 }
 

@@ -21,3 +21,8 @@ it('shows the median of each server and their ratio, for the phases that ran', (
     ['5', '0'],
   ]);
 });
+
+it('shows failed requests of the worst round, also those at full load', () => {
+  const table = kubernetesTable([0, 500, 0].map((failed) => round('quorate', { 'most-pods/failed': failed })));
+  expect(table).toMatch(/^failed requests while all members run +500/m);
+});

@@ -8,6 +8,11 @@ import { layOut } from './table.ts';
 /** A row's title, and the names of the figures that it adds up. */
 type Row = readonly [title: string, ...names: string[]];
 
+const phasesWithAllMembers = ['load', 'steady', 'compact', 'lists', 'defrag', 'most-pods', 'most-leases'];
+
+/** These figures show the worst round, which a median would hide. */
+const worstCase = /\/(failed|longest write)$/;
+
 const rows: readonly Row[] = [
   ['pod updates a second, at full load', 'most-pods/pod write/rate'],
   ['members’ CPU per pod update there, ms', 'most-pods/pod write/cpu'],
@@ -27,7 +32,7 @@ const rows: readonly Row[] = [
   ['defragmentation, ms', 'defrag/defragment/median'],
   ['a member that was down for 10 s serves again, ms', 'restart/return/median'],
   ['a replaced member serves again, ms', 'replace/return/median'],
-  ['failed requests while all members run', 'steady/failed', 'compact/failed', 'lists/failed', 'defrag/failed'],
+  ['failed requests while all members run', ...phasesWithAllMembers.map((phase) => `${phase}/failed`)],
   ['failed requests in a failover', 'failover/failed'],
 ];
 
@@ -77,7 +82,8 @@ function tableOf(heading: string, shown: readonly Row[], rounds: readonly Round[
   const lines = shown.flatMap(([title, ...names]) => {
     const middle = (wanted: SideName) => {
       const values = rounds.flatMap(({ side, figures }) => (side === wanted ? (sum(figures, names) ?? []) : []));
-      return values.length === 0 ? undefined : median(values);
+      if (values.length === 0) return undefined;
+      return names.some((name) => worstCase.test(name)) ? Math.max(...values) : median(values);
     };
     const [ours, theirs] = [middle('quorate'), middle('etcd')];
     if (ours === undefined && theirs === undefined) return [];
