@@ -65,6 +65,8 @@ export interface LaggingWatch {
 export interface PrefixQuota {
   /** As it is shown. */
   readonly prefix: string;
+  /** As a command takes it, without the escapes of `prefix`. */
+  readonly argument?: string;
   readonly usedBytes: number;
   readonly limitBytes: number;
   /** Writes that were refused lately. */

@@ -4,11 +4,7 @@ import { findingsOf } from './findings.ts';
 import { readCluster } from './read-cluster.ts';
 
 /** The findings about a healthy member, some of whose answers differ. */
-async function problemsWith(
-  changes: Readonly<Record<string, object>>,
-  metrics = '',
-  withNotes = false,
-): Promise<string[]> {
+async function findingsWith(changes: Readonly<Record<string, object>>, metrics = '') {
   const answers: Record<string, object> = {
     'cluster/member/list': { members: [{ ID: '1', name: 'm1', clientURLs: ['http://m1:2379'] }] },
     'maintenance/status': { version: '3.7.0', leader: '1' },
@@ -22,9 +18,13 @@ async function problemsWith(
       return { ...answer, header: { member_id: memberId } } as Answer;
     },
     fetchText: async () => metrics,
-    keyText: (key) => new TextDecoder().decode(key),
+    keyText: (key) => new TextDecoder().decode(key).replace(/ $/, '\\x20'),
   };
-  const findings = findingsOf(await readCluster(source), () => undefined);
+  return findingsOf(await readCluster(source), () => undefined);
+}
+
+async function problemsWith(changes: Readonly<Record<string, object>>, metrics = '', withNotes = false) {
+  const findings = await findingsWith(changes, metrics);
   return findings.filter(({ level }) => withNotes || level !== 'note').map(({ level, text }) => `${level}: ${text}`);
 }
 
@@ -43,6 +43,13 @@ it('quotas of prefixes that the user may not read are not taken to be fine', asy
   expect(await problemsWith({ 'usage/status': { is_partial: true } }, metrics)).toEqual([
     expect.stringMatching(/^unchecked: Could not read the quotas of prefixes of m1: permission denied. Log in/),
   ]);
+});
+
+it('the command about a full prefix has the prefix itself, not the escapes with which it is shown', async () => {
+  const quotas = [{ prefix: btoa('a '), used_bytes: '99', limit_bytes: '100' }];
+  const findings = await findingsWith({ 'usage/status': { quotas } }, 'quorate_prefix_quota_bytes{prefix="#1"} 100\n');
+  const full = findings.find(({ text }) => text.includes('below a\\x20 and'));
+  expect(full?.command).toMatch(/ usage 'a '$/);
 });
 
 it('a watch that is far behind, or whose client does not read, gets a note', async () => {

@@ -33,6 +33,7 @@ export async function readPrefixQuotas(source: ClusterSource, { id, status }: Me
     });
   return quotas.map(({ prefix, used_bytes = 0, limit_bytes = 0, refusals = 0 }) => ({
     prefix: source.keyText(fromBase64(prefix ?? '')),
+    argument: new TextDecoder('utf-8', { ignoreBOM: true }).decode(fromBase64(prefix ?? '')),
     usedBytes: Number(used_bytes),
     limitBytes: Number(limit_bytes),
     refusals: Number(refusals),

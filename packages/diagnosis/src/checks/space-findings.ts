@@ -144,7 +144,7 @@ function prefixFindings(view: ClusterView): Finding[] {
     .map((quota) => ({ ...quota, share: quota.usedBytes / quota.limitBytes }))
     .sort((a, b) => b.share - a.share);
   return [...Map.groupBy(all, ({ prefix }) => prefix)].flatMap(([prefix, quotas]): Finding[] => {
-    const { share = 0, limitBytes = 0 } = quotas[0] ?? {};
+    const { share = 0, limitBytes = 0, argument = prefix } = quotas[0] ?? {};
     const refusals = quotas.reduce((sum, quota) => sum + (quota.refusals ?? 0), 0);
     if (share < quotaShareMax && refusals === 0) return [];
     if (share < 0.5) {
@@ -154,7 +154,7 @@ function prefixFindings(view: ClusterView): Finding[] {
     }
     const lately = refusals > 0 ? `: ${plural(refusals, 'write')} in the last ten minutes` : '';
     const seen = `The keys below ${prefix} and their history take ${formatShare(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected${lately}.`;
-    const command = quoratectl(view, `usage ${prefix.startsWith('-') ? '-- ' : ''}${quoted(prefix)}`);
+    const command = quoratectl(view, `usage ${argument.startsWith('-') ? '-- ' : ''}${quoted(argument)}`);
     return [found(share >= 1 ? 'critical' : 'warning', 'prefix-full/filled', seen, command)];
   });
 }
