@@ -1,4 +1,6 @@
+import { useState } from 'preact/hooks';
 import { call } from '../gateway/call.ts';
+import { nameText } from '../gateway/visible-text.ts';
 import { formatBytes, formatCount } from '../parts/format.ts';
 import { Confirm } from '../parts/parts.tsx';
 import { type Alarm, type ClusterView, nameOf, refreshCluster } from './cluster-state.ts';
@@ -7,6 +9,8 @@ import { notice } from './notice.tsx';
 /** Asks up to which revision to delete the history, and deletes it. */
 export function Compact({ view, onClose }: { readonly view: ClusterView; readonly onClose: () => void }) {
   const newest = Math.max(0, ...view.members.map(({ status }) => status?.revision ?? 0));
+  // A refresh must not change the number that the user has read.
+  const [suggested] = useState(newest);
   const compact = async (fields: FormData) => {
     const revision = Number(fields.get('revision'));
     await call('kv/compaction', { revision, physical: true }, { timeoutMs: 0 });
@@ -21,7 +25,7 @@ export function Compact({ view, onClose }: { readonly view: ClusterView; readonl
       </p>
       <label>
         Delete the history before revision
-        <input name="revision" type="number" min={1} max={newest} required defaultValue={String(newest)} />
+        <input name="revision" type="number" min={1} max={newest} required defaultValue={String(suggested)} />
       </label>
     </Confirm>
   );
@@ -52,7 +56,7 @@ export function Disarm({ alarm, view, onClose }: DisarmProps) {
     <Confirm title={`Clear the alarm ${kind}?`} action="Clear the alarm" onClose={onClose} onConfirm={disarm}>
       {kind === 'NOSPACE' ? (
         <p>
-          The cluster accepts writes again. The database of {member ? nameOf(member) : memberId} has{' '}
+          The cluster accepts writes again. The database of {member ? nameText(nameOf(member)) : memberId} has{' '}
           {formatBytes(sizeBytes)}
           {quotaBytes > 0 && ` of ${formatBytes(quotaBytes)}`}: if that is still too much, the alarm returns with the
           next write.
