@@ -21,10 +21,10 @@ const [programs = '', work = ''] = process.argv.slice(2);
 
 const page = readFileSync(inRepository('docs/kubernetes.md'), 'utf8');
 const section = page.split(/^## /m).find((part) => part.startsWith('For those who outgrow one cluster')) ?? '';
-const [save, restore, deleteOthers, deleteMoved] = [...section.matchAll(/^```sh\n(.*?)^```$/gms)].map(
+const [save, restore, deleteOthers, compare, deleteMoved] = [...section.matchAll(/^```sh\n(.*?)^```$/gms)].map(
   ([, code]) => code,
 );
-assert.ok(save && restore && deleteOthers && deleteMoved, 'the page has the four blocks of commands');
+assert.ok(save && restore && deleteOthers && compare && deleteMoved, 'the page has the five blocks of commands');
 
 const resources = {
   events: { api: '/api/v1', fields: { involvedObject: { kind: 'Pod', namespace: 'default', name: 'any' } } },
@@ -66,12 +66,15 @@ async function expectWatchersCurrent(): Promise<void> {
 
 async function move(kind: Kind): Promise<void> {
   const member = added.use(await MemberProcess.prepare({ name: kind, ...secured(authority) }));
+  const [, entry, api] = new RegExp(`^\\| \`${kind}\` \\| \`(.*)SERVERS\` \\| \`(.*)\``, 'm').exec(section) ?? [];
   const env = {
-    PATH: `${inRepository('bin')}:${process.env.PATH}`,
+    PATH: `${inRepository('bin')}:${programs}:${process.env.PATH}`,
     ETCDCTL_CACERT: files.ca,
     ETCDCTL_CERT: files.cert,
     ETCDCTL_KEY: files.key,
     kind,
+    api,
+    server: plane.api,
     old: cluster.endpoints.join(),
     new: member.endpoint,
   };
@@ -79,6 +82,12 @@ async function move(kind: Kind): Promise<void> {
   const identity = () =>
     plane.kubectl('get', `${kind}/before`, '-o=jsonpath={.metadata.uid} {.metadata.resourceVersion}');
   const before = await identity();
+  const isMoved = async () => {
+    const [listed, old] = (await run(compare)).stdout.match(/\d+/g) ?? [];
+    assert.ok(listed && old, 'the check prints two revisions');
+    return Number(listed) - Number(old) > 900_000_000;
+  };
+  assert.equal(await isMoved(), false, 'the check shows an API server that uses the old cluster');
 
   // Events take the short way: their snapshot is older than what the clients have seen.
   const isLive = kind === 'events';
@@ -93,10 +102,10 @@ async function move(kind: Kind): Promise<void> {
     await expectWatchersCurrent();
     await plane.killApiServer();
   }
-  const entry = new RegExp(`^\\| \`${kind}\` \\| \`(.*)SERVERS\``, 'm').exec(section)?.[1];
   overrides.push(`${entry}${member.endpoint}`);
   plane.startApiServer([`--etcd-servers-overrides=${overrides.join()}`]);
   await plane.ready();
+  assert.equal(await isMoved(), true, 'the API server uses the new cluster');
   await run(deleteMoved);
 
   await create(kind, 'after');
