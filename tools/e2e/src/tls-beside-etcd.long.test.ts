@@ -27,7 +27,7 @@ const differences: readonly (readonly [probe: RegExp, ours: string, listed: stri
   [/^while /, 'served', 'Unusable files keep their old contents'],
   [/^after the CA file is replaced/, 'served', 'CA files are reloaded'],
   [/extra authorities alone: server$/, 'trusted', 'Without a CA file, `NODE_EXTRA_CA_CERTS` counts'],
-  [/^the SDK .*: server name/, 'address.invalid', 'the SDK sends the server name `address.invalid`'],
+  [/^the SDK .*: server name/, 'address.invalid', '`@quorate/client` sends the server name `address.invalid`'],
 ];
 
 /** Node.js would obey these, and Go knows none of them. */
