@@ -66,7 +66,7 @@ export interface PrefixQuota {
   /** As it is shown. */
   readonly prefix: string;
   /** As a command takes it, without the escapes of `prefix`. */
-  readonly argument?: string;
+  readonly argument: string;
   readonly usedBytes: number;
   readonly limitBytes: number;
   /** Writes that were refused lately. */

@@ -200,7 +200,7 @@ it('finished repairs are reported, and so is their limit', () => {
 });
 
 it('a share of a quota is rounded down, as in the usage', () => {
-  const prefixQuotas = [{ prefix: 'a/', usedBytes: 968, limitBytes: 1000 }];
+  const prefixQuotas = [{ prefix: 'a/', argument: 'a/', usedBytes: 968, limitBytes: 1000 }];
   expect(textsOf([{ ...member(1), prefixQuotas }, member(2), member(3)])).toEqual([expect.stringContaining(' 96 % ')]);
 });
 
@@ -280,7 +280,7 @@ it('a certificate is one finding, however many members and files have it', () =>
 });
 
 it('a write that is too large for an almost empty quota is not blamed on what fills it', () => {
-  const prefixQuotas = [{ prefix: 'a/', usedBytes: 0, limitBytes: MiB, refusals: 1 }];
+  const prefixQuotas = [{ prefix: 'a/', argument: 'a/', usedBytes: 0, limitBytes: MiB, refusals: 1 }];
   expect(shown(three({}, { prefixQuotas }))).toEqual(like(/^warning: Writes below a. are too large .* smaller values/));
 });
 

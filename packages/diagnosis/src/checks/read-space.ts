@@ -31,13 +31,16 @@ export async function readPrefixQuotas(source: ClusterSource, { id, status }: Me
       if (isUnknownMethod(error)) return {};
       throw error;
     });
-  return quotas.map(({ prefix, used_bytes = 0, limit_bytes = 0, refusals = 0 }) => ({
-    prefix: source.keyText(fromBase64(prefix ?? '')),
-    argument: new TextDecoder('utf-8', { ignoreBOM: true }).decode(fromBase64(prefix ?? '')),
-    usedBytes: Number(used_bytes),
-    limitBytes: Number(limit_bytes),
-    refusals: Number(refusals),
-  }));
+  return quotas.map(({ prefix, used_bytes = 0, limit_bytes = 0, refusals = 0 }) => {
+    const key = fromBase64(prefix ?? '');
+    return {
+      prefix: source.keyText(key),
+      argument: new TextDecoder('utf-8', { ignoreBOM: true }).decode(key),
+      usedBytes: Number(used_bytes),
+      limitBytes: Number(limit_bytes),
+      refusals: Number(refusals),
+    };
+  });
 }
 
 /** What fills the fullest database; `undefined` if there is enough space, or if the member does not tell. */

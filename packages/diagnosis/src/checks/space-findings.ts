@@ -144,7 +144,7 @@ function prefixFindings(view: ClusterView): Finding[] {
     .map((quota) => ({ ...quota, share: quota.usedBytes / quota.limitBytes }))
     .sort((a, b) => b.share - a.share);
   return [...Map.groupBy(all, ({ prefix }) => prefix)].flatMap(([prefix, quotas]): Finding[] => {
-    const { share = 0, limitBytes = 0, argument = prefix } = quotas[0] ?? {};
+    const { share = 0, limitBytes = 0, argument = '' } = quotas[0] ?? {};
     const refusals = quotas.reduce((sum, quota) => sum + (quota.refusals ?? 0), 0);
     if (share < quotaShareMax && refusals === 0) return [];
     if (share < 0.5) {
