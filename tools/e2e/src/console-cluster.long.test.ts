@@ -73,7 +73,7 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     const third = cluster.members[2] as MemberProcess;
     await third.stop('SIGTERM');
     await expect.poll(answers, patience).toEqual(['No', 'No', 'Yes']);
-    await page.getByRole('region', { name: 'Status' }).getByText('Only m3 can be stopped now').waitFor();
+    await page.getByRole('region', { name: 'Status' }).getByText('No responding member can be stopped now.').waitFor();
     const asked = ['doctor', '--can-stop=m1', `--endpoints=${endpoint}`];
     await expect(promisify(execFile)(inRepository('bin/quoratectl'), asked)).rejects.toMatchObject({ code: 1 });
     third.restart();

@@ -13,7 +13,12 @@ export interface StopOutlook {
  * `doctor` looks at the certificate of the peer URL, which a browser cannot do.
  */
 export function stopOutlookOf(view: ClusterView): StopOutlook {
-  const { answers, text } = stopAnswersOf(view);
+  const { answers, text: summary } = stopAnswersOf(view);
+  // To offer only members that are down already would read as if there were one to spare.
+  const hasNoneToSpare =
+    answers.some(({ canStop }) => canStop) &&
+    answers.every(({ canStop, member }) => member.status === undefined || canStop === false);
+  const text = hasNoneToSpare ? 'No responding member can be stopped now.' : summary;
   const unchecked = answers.filter(
     ({ canStop, member }) =>
       canStop && member.start?.basis === 'outside' && member.peerUrls.some((url) => /^(https|unixs):/.test(url)),
