@@ -172,7 +172,7 @@ groups:
         labels: { severity: warning, condition: space-running-out }
         annotations:
           summary: "The {{ $labels.resource }} of {{ $labels.instance }} will be used up in {{ $value | humanizeDuration }}"
-          description: "Writes stop when it is used up. See what grows with `quoratectl usage`. Compact, delete keys, or raise the limit. `quoratectl doctor` has the details."
+          description: "Writes stop when it is used up. See what grows with `quoratectl usage`. Compact, delete keys, or raise the limit. If it is the disk, also look for other programs that write to it. `quoratectl doctor` has the details."
 
       - alert: QuoratePrefixQuotaLow
         expr: "quorate_prefix_quota_used_bytes / quorate_prefix_quota_bytes >= 0.8"

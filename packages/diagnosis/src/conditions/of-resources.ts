@@ -78,7 +78,8 @@ export const ofResources = {
   'space-running-out': {
     evidence: 'The quota, the memory or the disk fills up steadily.',
     consequence: 'Writes stop when it is used up.',
-    advice: 'See what grows with `quoratectl usage`. Compact, delete keys, or raise the limit.',
+    advice:
+      'See what grows with `quoratectl usage`. Compact, delete keys, or raise the limit. If it is the disk, also look for other programs that write to it.',
     alerts: [
       {
         name: 'QuorateSpaceRunningOut',
