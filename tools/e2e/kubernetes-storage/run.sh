@@ -37,7 +37,13 @@ go mod edit -require=quorate.dev/launch@v0.0.0 -replace="quorate.dev/launch=$her
 export QUORATE_PROGRAM QUORATE_STARTS=$work/starts GOWORK=off
 touch "$QUORATE_STARTS"
 status=0
-go test -v -vet=off -count=1 -p=1 -timeout=40m "${packages[@]/#/./}" >"$work/output" 2>&1 || status=$?
+for package in "${packages[@]}"; do
+  options=(-v -vet=off -count=1 -timeout=40m)
+  # TestTimeTravelHealthcheck starts a goroutine that uses a rate limiter, and sleeps for exactly the limiter's interval.
+  # It fails, against a mock, if that goroutine has to wait for a second thread to get a processor.
+  [[ $package != */factory ]] || options+=(-cpu=1)
+  go test "${options[@]}" "./$package" >>"$work/output" 2>&1 || status=$?
+done
 grep -aE '^(ok|FAIL|panic:| *--- (FAIL|SKIP))' "$work/output" || tail -n 20 "$work/output"
 [ "$status" = 0 ] || fail "go test exited with $status"
 passed=$(grep -ac '^--- PASS' "$work/output" || true)
