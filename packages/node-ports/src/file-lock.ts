@@ -16,6 +16,9 @@ const conflictStatus = 1;
  */
 const fcntlConflictStatus = 75;
 
+/** How often flock(1) is run if signals keep ending it. */
+const runsMax = 3;
+
 /**
  * Locks an open file against all other handles. Node has no function for this, so it runs flock(1) from util-linux,
  * which inherits the file as descriptor 3. The lock belongs to the open file description, which both processes share.
@@ -27,24 +30,40 @@ const fcntlConflictStatus = 75;
 export async function lockFile(descriptor: number, path: string): Promise<LockRelease> {
   const options = ['--fcntl', '--conflict-exit-code', String(fcntlConflictStatus)];
   // Both at once: each takes several milliseconds, and short commands wait for them.
-  const [status, fcntlStatus] = await Promise.all([
-    runFlock(descriptor, path, []),
-    runFlock(descriptor, path, options),
-  ]);
+  const both = [runFlock(descriptor, path, []), runFlock(descriptor, path, options)] as const;
+  // If one fails, the caller closes the file. The other must not run again after that, on a reused descriptor.
+  await Promise.allSettled(both);
+  const [status, fcntlStatus] = await Promise.all(both);
   if (status === 'missing') return lockByProcessId(path);
   if (status === conflictStatus || fcntlStatus === fcntlConflictStatus) throw lockedError(path);
   if (status !== 0) throw new DiskError('io', path, `cannot lock ${path}: flock ended with status ${status}`);
   return undefined;
 }
 
-function runFlock(descriptor: number, path: string, options: readonly string[]): Promise<number | 'missing'> {
+/**
+ * Ctrl-C and a service manager's stop also reach our children. A flock(1) that they end has said nothing about the
+ * lock, so it is run again. If it had taken the lock already, taking it again changes nothing.
+ */
+async function runFlock(descriptor: number, path: string, options: readonly string[]): Promise<number | 'missing'> {
+  for (let runs = 1; ; runs++) {
+    const end = await spawnFlock(descriptor, path, options);
+    if (typeof end === 'number' || end === 'missing') return end;
+    if (runs === runsMax) throw new DiskError('io', path, `cannot lock ${path}: flock was ended by ${end}`);
+  }
+}
+
+function spawnFlock(
+  descriptor: number,
+  path: string,
+  options: readonly string[],
+): Promise<number | NodeJS.Signals | 'missing'> {
   return new Promise((resolve, reject) => {
     const child = spawn('flock', [...options, '-n', '-x', '3'], { stdio: ['ignore', 'ignore', 'ignore', descriptor] });
     child.once('error', (error) => {
       if ('code' in error && error.code === 'ENOENT') resolve('missing');
       else reject(toDiskError(error, 'run flock on', path));
     });
-    child.once('exit', (status, signal) => resolve(signal === null && status !== null ? status : 128));
+    child.once('exit', (status, signal) => resolve(signal ?? status ?? 128));
   });
 }
 

@@ -75,18 +75,49 @@ it('translates system errors into the port’s error codes', () => {
   );
 });
 
-it('a flock without --fcntl, like that of BusyBox, is enough', async () => {
+/** Locks a new file with a shell script in the place of flock(1). */
+async function lockWith(script: string): Promise<void> {
   const programs = freshDirectory();
-  fs.writeFileSync(join(programs, 'flock'), '#!/bin/sh\ncase $1 in --*) exit 1 ;; esac\n', { mode: 0o755 });
+  fs.writeFileSync(join(programs, 'flock'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  const file = await disk.open(join(freshDirectory(), 'f'), 'create');
   const { PATH } = process.env;
   process.env.PATH = `${programs}:${PATH}`;
   try {
-    const file = await disk.open(join(freshDirectory(), 'f'), 'create');
     await file.lock();
-    await file.close();
   } finally {
     process.env.PATH = PATH;
+    await file.close();
   }
+}
+
+it('a flock without --fcntl, like that of BusyBox, is enough', async () => {
+  await expect(lockWith('case $1 in --*) exit 1 ;; esac')).resolves.toBeUndefined();
+});
+
+describe('a signal that ends flock, as Ctrl-C does,', () => {
+  const endedOnce = '[ -e "$0$1" ] || { : >"$0$1"; kill -TERM $$; }';
+
+  it('does not keep a free file from being locked', async () => {
+    await expect(lockWith(endedOnce)).resolves.toBeUndefined();
+  });
+
+  it.each([
+    ['flock', 'case $1 in -n) ENDED; exit 1 ;; esac'],
+    ['fcntl', 'case $1 in --fcntl) ENDED; exit 75 ;; esac'],
+  ])("does not hide another process's %s lock", async (_, script) => {
+    await expect(lockWith(script.replace('ENDED', () => endedOnce))).rejects.toMatchObject({ code: 'locked' });
+  });
+
+  it('is named if it comes every time', async () => {
+    await expect(lockWith('kill -TERM $$')).rejects.toThrow(/cannot lock .*: flock was ended by SIGTERM/);
+  });
+
+  it('leaves no flock running on a file that the caller then closes', async () => {
+    const ended = join(freshDirectory(), 'ended');
+    const script = `case $1 in -n) kill -TERM $$ ;; *) sleep 0.3; : >'${ended}' ;; esac`;
+    await expect(lockWith(script)).rejects.toThrow(DiskError);
+    expect(fs.existsSync(ended)).toBe(true);
+  });
 });
 
 it('a lock by process id keeps others out, ends with its release, and one of a dead process is taken over', () => {
