@@ -9,6 +9,7 @@ import (
 	"log"
 	"os"
 	"sync"
+	"sync/atomic"
 	"syscall"
 
 	"quorate.dev/launch"
@@ -17,6 +18,8 @@ import (
 type setup struct {
 	Programs []connection
 	Root     connection
+	// Also true for a cluster that the server under test takes over later.
+	BeginsOnEtcd bool
 	// The server under test ends a watch whose right is revoked. etcd does not.
 	EndsRevokedWatches     bool
 	Proxy                  launch.Proxy
@@ -29,7 +32,11 @@ type batch struct {
 	// Whether to respond, with all that the programs have seen, once they have taken all their steps.
 	Waits         bool
 	RestartsProxy bool
+	EtcdHasLeft   bool
 }
+
+// Whether any member runs etcd.
+var etcdServes atomic.Bool
 
 // step is described in ../src/histories/go-plan.ts.
 type step struct {
@@ -59,6 +66,7 @@ func main() {
 	input, output := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
 	var given setup
 	must(0, input.Decode(&given))
+	etcdServes.Store(given.BeginsOnEtcd)
 	var proxy *launch.Process
 	if given.ProxyProgram != "" {
 		proxy = must(given.Proxy.Start(given.ProxyLog, given.ProxyProgram))
@@ -77,6 +85,9 @@ func main() {
 			return
 		} else {
 			must(0, err)
+		}
+		if next.EtcdHasLeft {
+			etcdServes.Store(false)
 		}
 		if next.RestartsProxy && proxy != nil {
 			proxy.Stop(syscall.SIGKILL)

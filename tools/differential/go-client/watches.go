@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
@@ -72,7 +73,7 @@ func (p *program) watch(s step) {
 	go func() {
 		defer close(w.closed)
 		for {
-			wasCreated := w.follow(channel, skipped)
+			wasCreated := w.follow(channel, skipped, p.previousValue)
 			mayHaveLoggedIn := p.Password != "" && (!wasCreated || breaks%2 == 1 || breaks != p.breaks.Load())
 			if isStaleToken(w.err) {
 				p.stream.Add(1)
@@ -95,13 +96,40 @@ func (w *watch) mayHaveFailedToLogIn() bool {
 // countBreak is a step before and after each fault that may break the program's streams.
 func (p *program) countBreak(step) { p.breaks.Add(1) }
 
-func (w *watch) follow(channel clientv3.WatchChan, skipped int64) (wasCreated bool) {
+// previousValue asks etcd for a value that it has left out of an event. etcd starts a watch before it notes that the
+// watch wants previous values, so the first events may lack them. The server under test gets no such help.
+func (p *program) previousValue(event *clientv3.Event) *mvccpb.KeyValue {
+	if event.PrevKv != nil || event.IsCreate() || !etcdServes.Load() {
+		return event.PrevKv
+	}
+	var previous *mvccpb.KeyValue
+	err := repeat(func(ctx context.Context) error {
+		response, err := p.client.Get(ctx, string(event.Kv.Key), clientv3.WithRev(event.Kv.ModRevision-1))
+		if err == nil && len(response.Kvs) > 0 {
+			previous = response.Kvs[0]
+		}
+		return err
+	})
+	if err != nil {
+		return &mvccpb.KeyValue{Value: []byte(err.Error())}
+	}
+	return previous
+}
+
+func (w *watch) follow(
+	channel clientv3.WatchChan, skipped int64, previousValue func(*clientv3.Event) *mvccpb.KeyValue,
+) (wasCreated bool) {
 	var err error
 	for response := range channel {
 		if err == nil {
 			err = response.Err()
 		}
 		wasCreated = wasCreated || response.Created && !response.Canceled
+		if w.PrevKV {
+			for _, event := range response.Events {
+				event.PrevKv = previousValue(event)
+			}
+		}
 		w.Lock()
 		for _, event := range response.Events {
 			if event.Kv.ModRevision > skipped {

@@ -138,6 +138,7 @@ export class GoHistory {
     return new GoPrograms(goClient, {
       programs,
       root: { endpoints: plainUrls, user: 'root', password: 'root' },
+      beginsOnEtcd: !isOurs || this.#plan.holdsVersion,
       endsRevokedWatches: isOurs,
       ...(isOurs && { proxy, proxyProgram: this.#program.server, proxyLog: join(folder, 'proxy.log') }),
     });
@@ -174,6 +175,7 @@ export class GoHistory {
       case 'rolling restart':
         await meanwhile();
         for (const machine of cluster.machines) await restart(cluster, machine, 'SIGTERM', this.#program);
+        if (this.#program.kind === 'quorate') running.noteThatEtcdHasLeft();
         return;
       case 'proxy killed':
         await meanwhile();

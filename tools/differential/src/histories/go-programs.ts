@@ -21,6 +21,7 @@ export interface Connection {
 export interface GoSetup {
   readonly programs: readonly Connection[];
   readonly root: Connection;
+  readonly beginsOnEtcd: boolean;
   readonly endsRevokedWatches: boolean;
   readonly proxy?: { readonly address: string; readonly endpoints: readonly string[] };
   readonly proxyProgram?: string;
@@ -65,6 +66,11 @@ export class GoPrograms implements AsyncDisposable {
 
   restartProxy(): void {
     this.#send({ restartsProxy: true });
+  }
+
+  /** From now on, the programs do not ask for previous values that events lack. */
+  noteThatEtcdHasLeft(): void {
+    this.#send({ etcdHasLeft: true });
   }
 
   /** The proxy ends with it. */
