@@ -117,6 +117,18 @@ it('a member with other data is refused even if the leader accepts it', async ()
   expect(await valueAt(ours)).toBe('1');
 });
 
+it('a member with other data is refused even if it reaches that leader before another member calls it', async () => {
+  await using stack = new AsyncDisposableStack();
+  const members = await ledByEtcd(stack);
+  const [, ours, late] = members;
+  await restore(late, members, 'two');
+  ours.signal('SIGSTOP');
+  late.start(members);
+  await late.ready('published local member').finally(() => ours.signal('SIGCONT'));
+  await expectRefused(late);
+  expect(await valueAt(ours)).toBe('1');
+});
+
 it('a member starts on a restore by etcdctl 3.4 only if the snapshot has the same members', async () => {
   await using member = await MemberProcess.prepare({ name: 'm1' });
   const oldEtcdctl = realEtcdProgram('etcdctl', '3.4');

@@ -106,6 +106,10 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
     memberId: member.id,
     fingerprint,
     fingerprintOf: (id) => network.fingerprintOf(id),
+    async ask(id, timeoutMs) {
+      const view = await viewOf(network.peers, member.state.membership.get(id)?.peerUrls ?? [], timeoutMs);
+      return view.clusterId === member.clusterId ? view.fingerprint : undefined;
+    },
     voterIds: () => member.state.membership.voters().map(({ id }) => id),
     onRefused: fail,
   });

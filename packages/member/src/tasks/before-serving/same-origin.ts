@@ -5,6 +5,12 @@ import { FatalMemberError } from '../../state/member-error.ts';
 /** Pause between two comparisons while the member waits for a quorum, in milliseconds. */
 const pollMs = 1000;
 
+/** Time for a member to answer with its fingerprint, in milliseconds. One that hangs has no say. */
+const askTimeoutMs = 2000;
+
+/** By member id. */
+type Fingerprints = Map<bigint, string>;
+
 export interface SameOriginOptions {
   readonly clock: Clock;
   readonly memberId: bigint;
@@ -12,6 +18,8 @@ export interface SameOriginOptions {
   readonly fingerprint: string | undefined;
   /** The same for another member, as it announced it. */
   readonly fingerprintOf: (id: bigint) => string | undefined;
+  /** Requests it from another member. May reject. */
+  readonly ask: (id: bigint, timeoutMs: number) => Promise<string | undefined>;
   readonly voterIds: () => readonly bigint[];
   readonly onRefused: (error: FatalMemberError) => void;
 }
@@ -24,6 +32,7 @@ export interface SameOriginOptions {
 export class SameOrigin {
   readonly #options: SameOriginOptions;
   readonly #periodic: Periodic;
+  #isStopped = false;
 
   constructor(options: SameOriginOptions) {
     this.#periodic = new Periodic(options.clock);
@@ -35,35 +44,71 @@ export class SameOrigin {
     const { fingerprint, voterIds } = this.#options;
     if (fingerprint === undefined) return;
     this.#periodic.every(pollMs, () => {
-      const { differing } = this.#compare();
+      const { differing } = this.#compare(this.#announced());
       if (differing.length > 0 && 2 * differing.length >= voterIds().length) this.#refuse(differing);
     });
   }
 
   stop(): void {
+    this.#isStopped = true;
     this.#periodic.stop();
   }
 
-  /** Call it once the member has a leader. Returns whether it may serve: more members have its data than other data. */
-  confirm(): boolean {
-    this.stop();
-    const { agreeing, differing } = this.#compare();
+  /** Call it once the member has a leader. Resolves with true if more members have its data than other data. */
+  async confirm(): Promise<boolean> {
+    this.#periodic.stop();
+    const known = this.#announced();
+    await this.#askSilent(known);
+    if (this.#isStopped) return false;
+    const { agreeing, differing } = this.#compare(new Map([...known, ...this.#announced()]));
     if (differing.length < agreeing) return true;
     this.#refuse(differing);
     return false;
   }
 
-  #compare(): { readonly agreeing: number; readonly differing: readonly bigint[] } {
-    const { memberId, fingerprint, fingerprintOf, voterIds } = this.#options;
-    const known = voterIds().filter((id) => fingerprint && id !== memberId && fingerprintOf(id) !== undefined);
-    const differing = known.filter((id) => fingerprintOf(id) !== fingerprint);
-    return { agreeing: 1 + known.length - differing.length, differing };
+  /** The leader may be found before the others have called. Adds their answers, as long as those can stop it. */
+  #askSilent(known: Fingerprints): Promise<void> {
+    const pending = new Set(this.#otherIds().filter((id) => !known.has(id)));
+    const isDecided = () => {
+      const { agreeing, differing } = this.#compare(known);
+      return pending.size === 0 || differing.length + pending.size < agreeing;
+    };
+    return new Promise((resolve) => {
+      if (isDecided()) return resolve();
+      const askOne = async (id: bigint) => {
+        const answer = await this.#options.ask(id, askTimeoutMs).catch(() => undefined);
+        if (answer !== undefined) known.set(id, answer);
+        pending.delete(id);
+        if (isDecided()) resolve();
+      };
+      for (const id of pending) void askOne(id);
+    });
   }
 
-  #refuse(differing: readonly bigint[]): void {
-    const { fingerprint, fingerprintOf, onRefused } = this.#options;
+  /** The voters to compare with: none if this member has no fingerprint. */
+  #otherIds(): bigint[] {
+    const { memberId, fingerprint, voterIds } = this.#options;
+    return voterIds().filter((id) => fingerprint && id !== memberId);
+  }
+
+  #announced(): Fingerprints {
+    const known: Fingerprints = new Map();
+    for (const id of this.#otherIds()) {
+      const announced = this.#options.fingerprintOf(id);
+      if (announced !== undefined) known.set(id, announced);
+    }
+    return known;
+  }
+
+  #compare(known: Fingerprints): { readonly agreeing: number; readonly differing: readonly [bigint, string][] } {
+    const differing = [...known].filter(([, theirs]) => theirs !== this.#options.fingerprint);
+    return { agreeing: 1 + known.size - differing.length, differing };
+  }
+
+  #refuse(differing: readonly [bigint, string][]): void {
+    const { fingerprint, onRefused } = this.#options;
     this.stop();
-    const others = differing.map((id) => `member ${hexId(id)} with ${fingerprintOf(id)}`).join(', ');
+    const others = differing.map(([id, theirs]) => `member ${hexId(id)} with ${theirs}`).join(', ');
     onRefused(
       new FatalMemberError(
         `the members were restored from different data and cannot serve together: this one began with ${fingerprint}, ` +
