@@ -150,6 +150,7 @@ describe.each(serversUnderTest())('coordination on %s', (kind) => {
           seen.push(leader && text(leader.value));
         }
       })();
+      await expect.poll(() => seen).toEqual([undefined]);
       expect(await election.leader()).toBeUndefined();
       const first = await election.campaign('first');
       const second = election.campaign('second');
@@ -161,10 +162,26 @@ describe.each(serversUnderTest())('coordination on %s', (kind) => {
       expect(won.revision).toBeGreaterThan(first.revision);
       await expect(first.proclaim('late')).rejects.toMatchObject({ code: 'not-elected' });
       await won.resign();
-      await expect.poll(() => seen.at(-1)).toBeUndefined();
+      await expect.poll(() => seen.slice(-2)).toEqual(['second', undefined]);
       controller.abort();
       await observing;
       expect(seen.filter((value) => value !== undefined)).toEqual(['first', 'first again', 'second']);
+    });
+
+    it('shows each leader to an observer that has to catch up', async () => {
+      const election = client.election(name);
+      const leaders = election.observe();
+      expect(await leaders.next()).toEqual({ done: false, value: undefined });
+      const first = await election.campaign('first');
+      await first.proclaim('first again');
+      await first.resign();
+      await using _second = await election.campaign('second');
+      const seen: (string | undefined)[] = [];
+      for await (const leader of leaders) {
+        seen.push(leader && text(leader.value));
+        if (seen.at(-1) === 'second') break;
+      }
+      expect(seen).toEqual(['first', 'first again', undefined, 'second']);
     });
 
     it('can be won again by the same session with another value', async () => {

@@ -30,13 +30,17 @@ export async function* observeLeader(
     told = leader;
     try {
       for await (const { events } of store.watch(range, { startRevision: revision + 1, signal }).batches()) {
-        for (const event of events) {
-          if (event.type === 'put') candidates.set(keyId(event.key), event.kv);
-          else candidates.delete(keyId(event.key));
+        // A watch that catches up gets several revisions at once, and each of them can have another leader.
+        for (const ofRevision of Map.groupBy(events, (event) => event.revision).values()) {
+          for (const event of ofRevision) {
+            if (event.type === 'put') candidates.set(keyId(event.key), event.kv);
+            else candidates.delete(keyId(event.key));
+          }
+          const now = leaderOf(candidates);
+          if (hasChanged(told, now)) yield now;
+          told = now;
+          if (signal?.aborted) return;
         }
-        const now = leaderOf(candidates);
-        if (hasChanged(told, now)) yield now;
-        told = now;
       }
       return;
     } catch (error) {
