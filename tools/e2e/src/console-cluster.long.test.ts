@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { accessibilityProblems, choose, hasBrowser, openConsole } from './browser/browser.ts';
 import { gateway, put } from './browser/gateway.ts';
+import { ClusterView } from './cluster/cluster-view.ts';
 import { change, removeMember } from './cluster/membership.ts';
 import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
@@ -137,6 +138,27 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     await page.getByText('m4 was removed from the cluster.').waitFor();
     await rowOf(page, 'm4').waitFor({ state: 'detached' });
     expect(complaints).toEqual([]);
+  });
+
+  it('shows a promotion when it reports it, also from a follower that applies it late', async () => {
+    await using lagging = await Cluster.start([
+      { environment: { GOFAIL_FAILPOINTS: 'beforeApplyOneConfChange=sleep("700ms")' } },
+      {},
+    ]);
+    const [follower, leader] = lagging.members as [MemberProcess, MemberProcess];
+    await using added = await MemberProcess.prepare({ name: 'm3' });
+    await change(lagging.members, ['member', 'add', added.name, `--peer-urls=${added.peerUrl}`, '--learner']);
+    added.start([...lagging.members, added], 'existing');
+    await added.ready();
+    using view = new ClusterView();
+    await view.moveLeader(lagging.members, leader);
+    await using window = await openConsole(follower.endpoint, 'cluster');
+    const { page } = window;
+    await rowOf(page, 'm3').getByText('Learner', { exact: true }).waitFor();
+    await act(page, 'm3', 'Promote');
+    await page.getByText('m3 is a voting member.').waitFor();
+    await choose(page, 'm3', 'Remove');
+    expect(await page.getByRole('dialog').textContent()).toContain('Then 2 members vote, and none of them may fail.');
   });
 
   it('replaces a member that has lost its disk', async () => {

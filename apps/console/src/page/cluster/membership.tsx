@@ -56,6 +56,8 @@ export function MoveLeader({ member, view, onClose }: MemberActionProps) {
 export function PromoteMember({ member, view, onClose }: MemberActionProps) {
   const promote = async () => {
     await call('cluster/member/promote', { ID: decimal(member.id) });
+    // The leader has answered. The member that serves this page lists a learner until it has applied the change too.
+    await call('cluster/member/list', { linearizable: true }).catch(() => undefined);
     await refreshCluster();
     notice.value = `${nameText(member.name)} is a voting member.`;
   };
