@@ -13,6 +13,7 @@ function among(letters: string) {
   const fingerprintOf = (id: bigint) => announced[Number(id)];
   const errors: Error[] = [];
   const asked: number[] = [];
+  const answering = [...letters];
   const origin = new SameOrigin({
     clock,
     memberId: 0n,
@@ -20,15 +21,15 @@ function among(letters: string) {
     fingerprintOf,
     async ask(id, timeoutMs) {
       asked.push(Number(id));
-      const letter = letters[Number(id)];
+      const letter = answering[Number(id)];
       if (letter !== '?') return letter?.match(/\w/)?.[0].toLowerCase();
       await pause(clock, timeoutMs);
       throw new Error('timed out');
     },
-    voterIds: () => [...letters].map((_letter, id) => BigInt(id)),
+    voterIds: () => answering.map((_letter, id) => BigInt(id)),
     onRefused: (error) => errors.push(error),
   });
-  return { clock, origin, errors, asked, announced };
+  return { clock, origin, errors, asked, announced, answering };
 }
 
 it.each([
@@ -77,6 +78,29 @@ it('counts a member with other data that stops calling during the wait', async (
   await clock.advance(5000);
   expect(await may).toBe(false);
   expect(errors[0]?.message).toContain('member 1 with b');
+});
+
+it.each([
+  ['is silent', '?', false],
+  ['was restored again', 'A', true],
+  ['has no fingerprint any more', '-', true],
+])('after a member with other data has stopped calling and %s (%s), it may serve: %s', async (_, letter, expected) => {
+  const { clock, origin, announced, answering } = among('ab-');
+  origin.start();
+  await clock.advance(1500);
+  [announced[1], answering[1]] = [undefined, letter];
+  await clock.advance(5000);
+  const may = origin.confirm();
+  await clock.advance(5000);
+  expect(await may).toBe(expected);
+});
+
+it('does not count a member with other data that was removed since', async () => {
+  const { clock, origin, answering } = among('a-b');
+  origin.start();
+  await clock.advance(1500);
+  answering.pop();
+  expect(await origin.confirm()).toBe(true);
 });
 
 it('ends without an error if it is stopped during the wait', async () => {

@@ -5,7 +5,7 @@ import { FatalMemberError } from '../../state/member-error.ts';
 /** Pause between two comparisons while the member waits for a quorum, in milliseconds. */
 const pollMs = 1000;
 
-/** Time for a member to answer with its fingerprint, in milliseconds. One that hangs has no say. */
+/** Time for a member to answer with its fingerprint, in milliseconds. One that hangs adds nothing. */
 const askTimeoutMs = 2000;
 
 /** By member id. */
@@ -32,6 +32,8 @@ export interface SameOriginOptions {
 export class SameOrigin {
   readonly #options: SameOriginOptions;
   readonly #periodic: Periodic;
+  /** The last announcement of each member. One with other data may exit because of this one, and must still count. */
+  readonly #known: Fingerprints = new Map();
   #isStopped = false;
 
   constructor(options: SameOriginOptions) {
@@ -44,7 +46,7 @@ export class SameOrigin {
     const { fingerprint, voterIds } = this.#options;
     if (fingerprint === undefined) return;
     this.#periodic.every(pollMs, () => {
-      const { differing } = this.#compare(this.#announced());
+      const { differing } = this.#compare(this.#noteAnnounced());
       if (differing.length > 0 && 2 * differing.length >= voterIds().length) this.#refuse(differing);
     });
   }
@@ -57,27 +59,29 @@ export class SameOrigin {
   /** Call it once the member has a leader. Resolves with true if more members have its data than other data. */
   async confirm(): Promise<boolean> {
     this.#periodic.stop();
-    const known = this.#announced();
-    await this.#askSilent(known);
+    await this.#askSilent();
     if (this.#isStopped) return false;
-    const { agreeing, differing } = this.#compare(new Map([...known, ...this.#announced()]));
+    this.#noteAnnounced();
+    const { agreeing, differing } = this.#compare(this.#known);
     if (differing.length < agreeing) return true;
     this.#refuse(differing);
     return false;
   }
 
   /** The leader may be found before the others have called. Adds their answers, as long as those can stop it. */
-  #askSilent(known: Fingerprints): Promise<void> {
-    const pending = new Set(this.#otherIds().filter((id) => !known.has(id)));
+  #askSilent(): Promise<void> {
+    const announced = this.#noteAnnounced();
+    const pending = new Set(this.#otherIds().filter((id) => !announced.has(id)));
     const isDecided = () => {
-      const { agreeing, differing } = this.#compare(known);
+      const { agreeing, differing } = this.#compare(new Map([...this.#known].filter(([id]) => !pending.has(id))));
       return pending.size === 0 || differing.length + pending.size < agreeing;
     };
     return new Promise((resolve) => {
       if (isDecided()) return resolve();
       const askOne = async (id: bigint) => {
-        const answer = await this.#options.ask(id, askTimeoutMs).catch(() => undefined);
-        if (answer !== undefined) known.set(id, answer);
+        const answer = await this.#options.ask(id, askTimeoutMs).catch(() => this.#known.get(id));
+        if (answer === undefined) this.#known.delete(id);
+        else this.#known.set(id, answer);
         pending.delete(id);
         if (isDecided()) resolve();
       };
@@ -91,18 +95,23 @@ export class SameOrigin {
     return voterIds().filter((id) => fingerprint && id !== memberId);
   }
 
-  #announced(): Fingerprints {
-    const known: Fingerprints = new Map();
+  /** Returns what the others announce now, and remembers it. */
+  #noteAnnounced(): Fingerprints {
+    const announced: Fingerprints = new Map();
     for (const id of this.#otherIds()) {
-      const announced = this.#options.fingerprintOf(id);
-      if (announced !== undefined) known.set(id, announced);
+      const theirs = this.#options.fingerprintOf(id);
+      if (theirs === undefined) continue;
+      announced.set(id, theirs);
+      this.#known.set(id, theirs);
     }
-    return known;
+    return announced;
   }
 
   #compare(known: Fingerprints): { readonly agreeing: number; readonly differing: readonly [bigint, string][] } {
-    const differing = [...known].filter(([, theirs]) => theirs !== this.#options.fingerprint);
-    return { agreeing: 1 + known.size - differing.length, differing };
+    const ids = this.#otherIds();
+    const voters = [...known].filter(([id]) => ids.includes(id));
+    const differing = voters.filter(([, theirs]) => theirs !== this.#options.fingerprint);
+    return { agreeing: 1 + voters.length - differing.length, differing };
   }
 
   #refuse(differing: readonly [bigint, string][]): void {
