@@ -1,6 +1,7 @@
 import { ofRestarts } from '../conditions/of-restarts.ts';
 import { type ClusterView, type MemberView, nameOf, namesOf } from './cluster-view.ts';
 import { type Finding, found } from './finding.ts';
+import { isDiskFull } from './machine-findings.ts';
 
 const { cases } = ofRestarts['cannot-restart'];
 const isCase = (check: string): check is keyof typeof cases => Object.hasOwn(cases, check);
@@ -36,7 +37,7 @@ export function obstaclesToReturn(member: MemberView, { members }: ClusterView):
   const refused = (member.start?.basis === 'outside' ? members : [])
     .filter((other) => other !== member && other.start?.basis === 'outside')
     .flatMap((other) => other.start?.problems.map(({ text }) => `it would not reach ${nameOf(other)} (${text})`) ?? []);
-  return [...own, ...incoming, ...refused];
+  return [...own, ...(isDiskFull(member) ? ['its disk is full'] : []), ...incoming, ...refused];
 }
 
 /** A sentence about what is not known of a member's next start, because it or its peers do not check that. */

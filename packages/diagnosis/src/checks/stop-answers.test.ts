@@ -193,7 +193,7 @@ it.each<[string, Trouble[], string, string[]]>([
   ['all but one are short of memory', [{}, short, short], 'nyy', ['memory-short']],
   ['a link is probed soon', third((count) => probed(count < 9 ? Number.NaN : 0.001)), 'yyy', []],
   ['a link is not probed yet', third(probed(Number.NaN)), '?yy', []],
-  ['a disk is full', third('quorate_disk_free_bytes{file="log"} 500000'), 'nny', ['disk-full']],
+  ['a disk is full', third('quorate_disk_free_bytes{file="log"} 500000'), 'nnr', ['disk-full']],
   ['a disk will be full', third('quorate_disk_free_bytes{file="log"} 200000000'), 'yyy', ['disk-full']],
   ['one is in doubt', third('quorate_log_in_doubt 1'), 'nny', []],
   ['one cannot be checked', third(new Error('404')), '??y', ['unchecked']],

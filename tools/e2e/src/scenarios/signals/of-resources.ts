@@ -28,6 +28,7 @@ export const ofResources: readonly Fault[] = [
     async run(world, signals) {
       const members = await world.three();
       const [a, , c] = members;
+      const statusOf = (member: Target) => (member === c ? 3 : 1);
       world.shell(`mount -t tmpfs -o size=500m small ${c.folder}`);
       for (const member of members) member.start(members);
       await writes(members);
@@ -36,12 +37,14 @@ export const ofResources: readonly Fault[] = [
       const usedKiB = Number(world.shell(`df -k --output=used ${c.folder} | tail -1`));
       world.shell(`mount -o remount,size=${usedKiB + 500}k ${c.folder}`);
       await signals.raised(/of m3 has only \d+ KiB free/);
-      await signals.canStopOnly(c);
+      await signals.answers(statusOf);
       const inodes = Number(world.shell(`df --output=iused ${c.folder} | tail -1`));
       world.shell(`mount -o remount,size=500m,nr_inodes=${inodes + 2} ${c.folder}`);
       await signals.raised(/of m3 has no bytes or no inodes free/);
-      await signals.canStopOnly(c);
+      await signals.answers(statusOf);
       world.shell(`mount -o remount,nr_inodes=10000 ${c.folder}`);
+      await signals.well();
+      await signals.answers(() => 0, [c]);
     },
   },
   {
