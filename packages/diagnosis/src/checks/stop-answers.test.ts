@@ -217,6 +217,11 @@ it('a yes says what could not be checked', async () => {
   ]);
 });
 
+it('a yes for a member without metrics says that its disk could be full', async () => {
+  const { texts } = await check({}, {}, { metrics: new Error('404') });
+  expect(texts[2]).toBe('m3 can be stopped now. Its free disk space could not be checked.');
+});
+
 it('the answer for all members names the reasons', async () => {
   const textFor = async (...troubles: Trouble[]) => (await check(...troubles)).text;
   expect(await textFor({}, {}, {})).toBe('Any one member can be stopped now.');

@@ -124,7 +124,8 @@ function returnAnswerOf(member: MemberView, view: ClusterView): StopAnswer {
     const text = `It is not known whether ${name} can be stopped: it has not said whether it could start again.`;
     return { member, canStop: undefined, text };
   }
-  return { ...yes, text: [yes.text, uncheckedOf(member, view) ?? []].flat().join(' ') };
+  const unmeasured = member.metrics === undefined ? 'Its free disk space could not be checked.' : [];
+  return { ...yes, text: [yes.text, uncheckedOf(member, view) ?? [], unmeasured].flat().join(' ') };
 }
 
 /**
