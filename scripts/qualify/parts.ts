@@ -101,7 +101,6 @@ const shared: Stage = [
     { name: 'shadow-kubernetes', minutes: 2, command: 'tools/e2e/kubernetes.sh shadow 3.6' },
     { name: 'rare-paths', minutes: 1, command: many(tests(...files(withRarePaths), rarePaths)) },
     { name: 'turn-work', minutes: 2, command: many(tests('turn-work.long')) },
-    { name: 'slow-faults', minutes: 10, command: tests(...files(slowFaults)) },
     { name: 'artifacts', minutes: 11, command: tests(...files(artifacts)) },
   ],
   // These members are idle most of the time.
@@ -122,8 +121,19 @@ const alone: Stage = [
   [{ name: 'fixed-seeds', minutes: 14, command: simulate('--seed fixed'), yields: true }],
 ];
 
+/** These restart members all the time, and use both processors. Beside two other lanes they can time out. */
+const restarts: Stage = [[{ name: 'slow-faults', minutes: 4, command: tests(...files(slowFaults)) }]];
+
 /** What `npm run qualify` runs, one stage after the other. */
-export const verdict: readonly Stage[] = [short, long(24, 'earlier-programs', 'shadow'), users(), alone, calm, shared];
+export const verdict: readonly Stage[] = [
+  short,
+  long(20, 'earlier-programs', 'shadow'),
+  users(),
+  restarts,
+  alone,
+  calm,
+  shared,
+];
 
 /** How long stages are planned to take together. */
 export function plannedMinutes(stages: readonly Stage[]): number {
