@@ -1,6 +1,6 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
@@ -82,12 +82,16 @@ describe.concurrent('quoratectl doctor', () => {
   it('names a prefix near its quota, and backups that fail', async ({ expect }) => {
     await using member = await MemberProcess.prepare();
     const target = join(member.folder, 'backups');
+    // A file can replace a link in one step. The member may create a folder anew in the moment that it is gone.
+    mkdirSync(`${target}.folder`);
+    symlinkSync(`${target}.folder`, target);
     member.startWith([`--initial-cluster=m1=${member.peerUrl}`, '--quota-prefix=jobs/=1MiB', `--backup-to=${target}`]);
     await member.ready();
     await put(member.endpoint, 'jobs/a', Buffer.alloc(900_000));
     expect(await doctor(member)).toEqual([1, like(/^warning: The keys below jobs\/ .* 85 % .* usage jobs\/$/)]);
-    await expect.poll(() => existsSync(target), patience).toBe(true);
-    execFileSync('sh', ['-c', 'mv "$0" "$0.moved" && touch "$0"', target]);
+    await expect.poll(() => readdirSync(target), patience).not.toEqual([]);
+    writeFileSync(`${target}.file`, '');
+    renameSync(`${target}.file`, target);
     await put(member.endpoint, 'other', 'value');
     await expect.poll(() => doctor(member), patience).toContainEqual(like(/^warning: Backups fail at m1/));
   });
