@@ -3,7 +3,7 @@ import type { DatabaseWorks, ProgramWorks } from '@quorate/ctl';
 /** The commands for database files, backups and the web console. Each is loaded when it is called. */
 export const programWorks: ProgramWorks = {
   // As in package.json, which is not available to a bundle. `npm run release:version` writes both.
-  version: '0.3.0',
+  version: '0.4.0',
   defrag: async () => (await import('./database/defrag.ts')).defrag,
   hashKv: async () => (await import('./database/hash-kv.ts')).hashKv,
   migrate: async () => (await import('./database/migrate.ts')).migrate,
