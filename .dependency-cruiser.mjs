@@ -10,7 +10,7 @@ export const layers = {
   'go-duration': [],
   certificates: ['node-ports'],
   'kubernetes-objects': [],
-  diagnosis: ['protocol'],
+  diagnosis: ['ports', 'protocol'],
   browsing: ['protocol', 'diagnosis', 'kubernetes-objects'],
   discovery: ['ports', 'node-ports', 'certificates'],
   failpoints: ['ports', 'go-duration'],

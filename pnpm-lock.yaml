@@ -498,6 +498,9 @@ importers:
 
   packages/diagnosis:
     dependencies:
+      '@quorate/ports':
+        specifier: workspace:*
+        version: link:../ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol

@@ -18,7 +18,7 @@ export {
   quorumOf,
   votersOf,
 } from './checks/cluster-view.ts';
-export { quoratectl, quoted, withUser } from './checks/commands.ts';
+export { quoratectl, withUser } from './checks/commands.ts';
 export { damageOf } from './checks/damage-findings.ts';
 export { type Finding, found, noted } from './checks/finding.ts';
 export { findingsOf } from './checks/findings.ts';

@@ -79,7 +79,7 @@ describe.concurrent('a damaged database', () => {
     await member.stop();
     member.restart();
     expect(await member.ended()).toEqual({ code: 1, signal: null });
-    expect(member.log.parsed().at(-1)?.error).toContain(`quoratectl backup restore --from '${backups}'`);
+    expect(member.log.parsed().at(-1)?.error).toContain(`quoratectl backup restore --from ${backups} `);
   });
 
   it('is repaired at the start with authentication on, unless that is switched off', async ({ expect }) => {

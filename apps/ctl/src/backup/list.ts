@@ -12,7 +12,7 @@ import {
   windowsOf,
 } from '@quorate/backup/internal';
 import { type CommandContext, print } from '@quorate/ctl/extend';
-import { quoted } from '@quorate/diagnosis/internal';
+import { shellWord } from '@quorate/ports/internal';
 import { type BackupPlace, backupPlace, chosenCluster, explained, unconfirmedBase } from './backup-place.ts';
 import { cautionOn, describe, hasEnded, megabytes } from './remove.ts';
 
@@ -113,7 +113,7 @@ async function* notesOn(catalogs: readonly ListedCatalog[], place: BackupPlace, 
   // Without a running member, the only timeline is probably about to be restored.
   if (catalogs.length < 2 && from !== '') return;
   for (const catalog of catalogs.filter(hasEnded)) {
-    const command = `quoratectl backup remove --timeline ${shortIdOf(catalog.history)}${from && ` --from ${quoted(from)}`}`;
+    const command = `quoratectl backup remove --timeline ${shortIdOf(catalog.history)}${from && ` --from ${shellWord(from)}`}`;
     yield `${describe(catalog)} ${await whyKept(catalog, catalogs, place)}${cautionOn(catalog, catalogs.toReversed())}. If you will never restore it: ${command}`;
   }
 }

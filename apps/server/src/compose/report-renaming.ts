@@ -1,6 +1,7 @@
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { ClusterMember } from '@quorate/member';
 import type { Logger } from '@quorate/ports';
+import { shellWord } from '@quorate/ports/internal';
 import { hexId } from '@quorate/protocol';
 import { type EtcdUrl, urlTexts } from '../config/etcd-url.ts';
 
@@ -23,7 +24,7 @@ export function reportRenaming(
   if (stored.name === restoredName && stored.clientUrls?.length === 0) return;
   logger.warn(`the data of member "${stored.name}" is used by "${name}"`, {
     'data-dir': dataDir,
-    'what-to-do': `unless you renamed the member, stop it and start it with --name ${stored.name}, or with its own --data-dir`,
+    'what-to-do': `unless you renamed the member, stop it and start it with --name ${shellWord(stored.name)}, or with its own --data-dir`,
   });
 }
 

@@ -4,6 +4,7 @@ import { closeSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { isSea } from 'node:sea';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { endBySignal } from '@quorate/node-ports';
+import { shellWord } from '@quorate/ports/internal';
 import { findProgram } from '../terminal/find-program.ts';
 import { quorateVersion } from '../version.ts';
 import type { MemberFile, MemberFiles } from './member-files.ts';
@@ -71,7 +72,7 @@ export class LocalCluster {
     }
     this.#hasLostMember = true;
     this.#say(`${name} has ended (${reason}). To start it again, run in another terminal:`);
-    this.#say(`  ${findProgram('quorate')} --config-file ${path}`);
+    this.#say(`  ${findProgram('quorate')} --config-file ${shellWord(path)}`);
   }
 
   #facts(): string[] {
@@ -82,7 +83,7 @@ export class LocalCluster {
       ...members.map(({ name, clientUrl, process }) => [name, `${clientUrl} (process ${process.pid})`]),
       ['console', `${urls[0]}/console`],
       ['data', `${folder}${isTemporary ? ' (deleted at the end; --data-dir keeps it)' : ''}`],
-      ['try', `${findProgram('quoratectl')} --endpoints=${urls.join()} put greeting hello`],
+      ['try', `${findProgram('quoratectl')} --endpoints=${shellWord(urls.join())} put greeting hello`],
       ['stop', 'Ctrl-C'],
     ];
     const size = members.length === 1 ? '1 member is' : `${members.length} members are`;

@@ -1,6 +1,7 @@
 import { constants } from 'node:fs';
 import { delimiter, dirname, join, relative, resolve } from 'node:path';
 import { startupFiles } from '@quorate/node-ports/internal/blocking';
+import { shellWord } from '@quorate/ports/internal';
 
 /** What each of the two programs may be called, the preferred name first, and the package that contains it. */
 const programs = {
@@ -39,7 +40,7 @@ export function findProgram(
     Array.from({ length: foldersAboveMax }, (_, above) => join(folder, '../'.repeat(above + 1), 'bin', name)),
   );
   const own = [...beside, ...inClone].find(isProgram);
-  return own === undefined ? `npx ${packageName}` : asTyped(own, workingDirectory);
+  return own === undefined ? `npx ${packageName}` : shellWord(asTyped(own, workingDirectory));
 }
 
 function here(): ProgramSearch {

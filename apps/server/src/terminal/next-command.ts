@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { shellCommand } from '@quorate/ports/internal';
 import { isSecure } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 
@@ -7,7 +8,7 @@ const defaultEndpoints = new Set(['http://localhost:2379', 'http://127.0.0.1:237
 
 /** Returns a command that writes a first key, ready to be typed in another terminal in the same folder. */
 export function nextCommand(config: ServerConfig, tool: string): string {
-  const words = [tool];
+  const words: string[] = [];
   const [url] = config.advertiseClientUrls;
   if (url !== undefined && !defaultEndpoints.has(url.text)) words.push(`--endpoints=${url.text}`);
   if (url !== undefined && isSecure(url)) {
@@ -16,5 +17,5 @@ export function nextCommand(config: ServerConfig, tool: string): string {
     else words.push(`--cacert=${trustedCaFile || 'CA.pem'}`);
     if (clientCertAuth) words.push('--cert=CLIENT.pem', '--key=CLIENT.key');
   }
-  return [...words, 'put', 'greeting', 'hello'].join(' ');
+  return `${tool} ${shellCommand(...words, 'put', 'greeting', 'hello')}`;
 }

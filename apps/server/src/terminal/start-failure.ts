@@ -2,6 +2,7 @@ import { userInfo } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { startupFiles } from '@quorate/node-ports/internal/blocking';
 import { DiskError } from '@quorate/ports';
+import { shellCommand } from '@quorate/ports/internal';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { type AddressFlags, isListenError, type ListenError, listenFailure } from './listen-failure.ts';
@@ -81,8 +82,8 @@ function noPermission(config: ServerConfig): PlainMessage {
   const folder = resolve(config.dataDir);
   const user = userInfo().username;
   const give = startupFiles.existsSync(folder)
-    ? `sudo chown -R ${user} ${folder}`
-    : `sudo install -d -o ${user} ${folder}`;
+    ? `sudo chown -R ${shellCommand(user, folder)}`
+    : `sudo install -d -o ${shellCommand(user, folder)}`;
   return {
     text: `${user} may not write to ${folder}.`,
     advice: `Choose another folder with --data-dir, or give this one to ${user}:\n${give}`,

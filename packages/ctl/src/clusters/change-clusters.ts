@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { shellWord } from '@quorate/ports/internal';
 import type { FlagSpec, FlagValue } from '../arguments/flag-spec.ts';
 import { formatFlagValue } from '../arguments/flag-value.ts';
 import { setFlagsFromEnvironment } from '../arguments/flags-from-environment.ts';
@@ -50,7 +51,7 @@ export async function saveCluster(context: CommandContext): Promise<void> {
   if (!['endpoints', 'discovery-srv'].some((flag) => flags.isGiven(flag)))
     throw badArguments(
       'there is nothing to save without --endpoints',
-      `Such as: ${tool.name} cluster save ${name} --endpoints https://10.0.0.1:2379 --cacert ca.pem --user alice`,
+      `Such as: ${tool.name} cluster save ${shellWord(name)} --endpoints https://10.0.0.1:2379 --cacert ca.pem --user alice`,
     );
   const saved: SavedFlags = Object.fromEntries(
     given.map((flag) => [flag.name, savedValue(flag, flags.value(flag.name))]),
@@ -59,7 +60,7 @@ export async function saveCluster(context: CommandContext): Promise<void> {
   writeSavedClusters(io.env, { current, clusters: { ...clusters, [name]: saved } });
   if (current !== name)
     io.stdout.write(
-      `Saved ${name}. To talk to it: --cluster-name ${name}, or always: ${tool.name} cluster use ${name}\n`,
+      `Saved ${name}. To talk to it: --cluster-name ${shellWord(name)}, or always: ${tool.name} cluster use ${shellWord(name)}\n`,
     );
   else io.stdout.write(`Saved ${name}\n`);
 }

@@ -77,7 +77,11 @@ Register-ArgumentCompleter -Native -CommandName ${tool} -ScriptBlock {
   & ${tool} __complete '--' @words 2>$null | ForEach-Object {
     $text, $description = $_ -split "\`t", 2
     if (-not $description) { $description = $text }
-    [System.Management.Automation.CompletionResult]::new($text, $text, 'ParameterValue', $description)
+    $typed = $text
+    if ($text -cnotmatch '^[\\w/-][\\w./:=-]*$') {
+      $typed = "'" + [System.Management.Automation.Language.CodeGeneration]::EscapeSingleQuotedStringContent($text) + "'"
+    }
+    [System.Management.Automation.CompletionResult]::new($typed, $text, 'ParameterValue', $description)
   }
 }
 `;

@@ -1,7 +1,8 @@
+import { shellWord } from '@quorate/ports/internal';
 import type { ActivityCaller, ActivityHolder } from '@quorate/protocol/internal';
 import type { ClusterSource } from './cluster-source.ts';
 import { type ClusterView, type MemberView, metricOf, nameOf, namesOf } from './cluster-view.ts';
-import { quoratectl, quoted } from './commands.ts';
+import { quoratectl } from './commands.ts';
 import { type Finding, noted } from './finding.ts';
 import { formatCount, plural } from './format.ts';
 
@@ -93,7 +94,9 @@ function leakFindings(view: ClusterView): Finding[] {
         return [noted('note', text, quoratectl(view, 'top --cluster'))];
       }
       const client = caller?.address || caller?.user || caller?.commonName;
-      const command = client ? `lease prune ${client.startsWith('-') ? '-- ' : ''}${quoted(client)}` : 'top --cluster';
+      const command = client
+        ? `lease prune ${client.startsWith('-') ? '-- ' : ''}${shellWord(client)}`
+        : 'top --cluster';
       return [noted('note', has('leases without keys'), quoratectl(view, command))];
     }),
   );

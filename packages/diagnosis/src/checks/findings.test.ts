@@ -213,7 +213,7 @@ it('names of members cannot add commands to the suggested ones', () => {
   const added = { ...silent(2), name: '', peerUrls: ['http://10.0.0.2:2380'], isLearner: true };
   const view = { timeMs: 0, clusterId: 'c', servingId: '1', members: [odd, added], alarms: [] };
   const finding = findingsOf(view, () => undefined).find(({ text }) => text.includes('never started'));
-  expect(finding?.text).toContain(`--initial-cluster 'a'\\''; reboot; '\\''=http://a:1,`);
+  expect(finding?.text).toContain(`--initial-cluster 'a'"'"'; reboot; '"'"'=http://a:1,`);
 });
 
 function shown(members: readonly MemberView[], more: Partial<ClusterView> = {}): string[] {

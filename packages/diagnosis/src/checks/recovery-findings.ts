@@ -1,5 +1,6 @@
+import { shellWord } from '@quorate/ports/internal';
 import { type ClusterView, leaderOf, nameOf } from './cluster-view.ts';
-import { quoratectl, quoted } from './commands.ts';
+import { quoratectl } from './commands.ts';
 import { type Finding, found } from './finding.ts';
 import { readMetrics } from './metrics-text.ts';
 
@@ -38,7 +39,7 @@ export function recoveryFindingsIn(metrics: string, who: string, view?: ClusterV
   const problem = `${who} advertises the peer URLs ${advertised}, but the others look for it at ${stored}.`;
   const id = samples.get('etcd_server_id')?.[0]?.labels.server_id;
   if (view && leaderOf(view.members)) {
-    const command = quoratectl(view, `member update ${quoted(id ?? 'ID')} --peer-urls ${quoted(advertised)}`);
+    const command = quoratectl(view, `member update ${shellWord(id ?? 'ID')} --peer-urls ${shellWord(advertised)}`);
     return [...findings, found('warning', 'peer-urls-differ/update', problem, command)];
   }
   return [...findings, found('warning', 'peer-urls-differ/no-leader', problem)];

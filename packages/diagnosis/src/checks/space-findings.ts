@@ -1,7 +1,8 @@
+import { shellWord } from '@quorate/ports/internal';
 import { thresholds } from '../conditions/condition.ts';
 import type { SpaceAdvice } from '../conditions/space-advice.ts';
 import { type ClusterView, type MemberView, metricOf, nameOf, namesOf, urlOf } from './cluster-view.ts';
-import { quoratectl, quoted } from './commands.ts';
+import { quoratectl } from './commands.ts';
 import { type Finding, found } from './finding.ts';
 import { formatBytes, formatDuration, formatShare, plural } from './format.ts';
 import { readMetrics } from './metrics-text.ts';
@@ -154,7 +155,7 @@ function prefixFindings(view: ClusterView): Finding[] {
     }
     const lately = refusals > 0 ? `: ${plural(refusals, 'write')} in the last ten minutes` : '';
     const seen = `The keys below ${prefix} and their history take ${formatShare(share)} of their quota of ${formatBytes(limitBytes)}. Writes that would exceed it are rejected${lately}.`;
-    const command = quoratectl(view, `usage ${argument.startsWith('-') ? '-- ' : ''}${quoted(argument)}`);
+    const command = quoratectl(view, `usage ${argument.startsWith('-') ? '-- ' : ''}${shellWord(argument)}`);
     return [found(share >= 1 ? 'critical' : 'warning', 'prefix-full/filled', seen, command)];
   });
 }

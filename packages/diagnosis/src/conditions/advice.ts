@@ -1,3 +1,4 @@
+import { shellWord } from '@quorate/ports/internal';
 import { type all, type ConditionName, conditions } from './conditions.ts';
 import { hints } from './hints.ts';
 
@@ -45,7 +46,14 @@ function textOf(advice: Advice): string {
   const texts: Readonly<Record<string, string>> = name === 'hint' ? hints : (conditions[name].cases ?? {});
   const text = which === undefined && name !== 'hint' ? conditions[name].advice : (texts[which ?? ''] ?? '');
   const details: Readonly<Record<string, string>> = typeof advice === 'string' ? {} : advice;
-  return text.replaceAll('`', '"').replaceAll(/\{(\w+)\}/g, (whole, detail) => details[detail] ?? whole);
+  const fill = (part: string, write: (detail: string) => string) =>
+    part.replaceAll(/\{(\w+)\}/g, (whole, name) => (details[name] === undefined ? whole : write(details[name])));
+  // Between backticks is a command, so a detail is one of its words, unless it is the whole command.
+  const hasWords = (part: string, at: number) => at % 2 === 1 && !/^\{\w+\}$/.test(part);
+  return text
+    .split('`')
+    .map((part, at) => fill(part, hasWords(part, at) ? shellWord : String))
+    .join('"');
 }
 
 function partsOf(advice: Advice): [ConditionName | 'hint', string?] {

@@ -1,5 +1,4 @@
 import type { Advice } from './advice.ts';
-import { quoted } from './quoted.ts';
 
 /** A member, with its id in hexadecimal. */
 interface Listed {
@@ -20,6 +19,6 @@ export function corruptionAdvice(memberId: string, namedIds: readonly string[], 
   const hasMajority = 2 * voters.filter(({ id }) => !namedIds.includes(id)).length > voters.length;
   if (namedIds.includes('0') || !hasMajority) return 'corrupt-alarm/no-majority' satisfies Advice;
   if (member === undefined) return 'corrupt-alarm/removed' satisfies Advice;
-  const [name, peerUrls] = [quoted(member.name || 'NAME'), quoted(member.peerUrls.join(',') || 'URL')];
+  const [name, peerUrls] = [member.name || 'NAME', member.peerUrls.join(',') || 'URL'];
   return { key: 'corrupt-alarm/member', id: memberId, name, peerUrls } satisfies Advice;
 }

@@ -31,7 +31,7 @@ it('without TLS, a host that is not on the list is rejected with advice', async 
   const refused = await send('GET', '/version', { host: 'evil.example:2379' });
   expect(refused.status).toBe(421);
   expect(refused.body).toContain('CVE-2018-5702');
-  expect(refused.body).toContain('etcd --host-whitelist "evil.example"');
+  expect(refused.body).toContain('etcd --host-whitelist evil.example');
   expect((await send('GET', '/version', { host: 'etcd.example:2379' })).status).toBe(200);
   const upgrade = { connection: 'upgrade', upgrade: 'websocket', 'sec-websocket-key': 'x' };
   const refusedUpgrade = await send('GET', '/v3/watch', { ...upgrade, host: 'evil.example:2379' });
@@ -56,7 +56,7 @@ it('DNS rebinding is rejected unless hosts are configured', async () => {
     const before = server.backend.store.revision;
     const refused = await send('POST', '/v3/kv/put', rebound);
     expect(refused.status).toBe(421);
-    expect(refused.body).toContain('etcd --host-whitelist "evil.example"');
+    expect(refused.body).toContain('etcd --host-whitelist evil.example');
     expect(refused.headers['access-control-allow-origin']).toBeUndefined();
     expect((await send('POST', '/v3/kv/put', { ...rebound, 'sec-fetch-site': 'same-origin' })).status).toBe(421);
     const upgrade = { connection: 'upgrade', upgrade: 'websocket', 'sec-websocket-key': 'x' };
@@ -106,7 +106,7 @@ it('pages from other sites are rejected unless allowed', async () => {
     const before = server.backend.store.revision;
     const refused = await send('POST', '/v3/kv/put', foreign);
     expect(refused.status).toBe(403);
-    expect(refused.body).toContain('--cors "https://evil.example"');
+    expect(refused.body).toContain('--cors https://evil.example');
     expect(refused.headers['access-control-allow-origin']).toBeUndefined();
     expect((await send('OPTIONS', '/v3/kv/put', foreign)).status).toBe(403);
     expect((await send('GET', '/metrics', { origin: 'null' })).status).toBe(403);

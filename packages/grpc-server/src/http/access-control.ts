@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
+import { shellWord } from '@quorate/ports/internal';
 import { type HttpHandler, type HttpRequest, type HttpResponse, plainText } from './http-message.ts';
 
 /** Controls who may use the HTTP side of a listener. */
@@ -103,7 +104,7 @@ function foreignOrigin(origin: string): HttpResponse {
   const name = JSON.stringify(origin);
   return plainText(
     403,
-    `Pages from ${name} may not use this server. To allow them, start it with\n  --cors ${name}\nor with --cors '*' for every page of the web.\n`,
+    `Pages from ${name} may not use this server. To allow them, start it with\n  --cors ${shellWord(origin)}\nor with --cors '*' for every page of the web.\n`,
   );
 }
 
@@ -124,6 +125,6 @@ function unknownHost(host: string): HttpResponse {
     421,
     `The host ${name} of this request is not one that the server accepts without TLS, which guards against\n` +
       `"DNS rebinding" (CVE-2018-5702). Use TLS, or start the server with this host allowed:\n` +
-      `  etcd --host-whitelist ${name}\n`,
+      `  etcd --host-whitelist ${shellWord(host)}\n`,
   );
 }

@@ -1,3 +1,4 @@
+import { shellWord } from '@quorate/ports/internal';
 import { patientHashMs, unlessAborted } from '@quorate/protocol/internal';
 import { limits, type Sharing } from '@quorate/sharing';
 import { dataLayout } from '../boot/data-layout.ts';
@@ -128,14 +129,14 @@ function leaveMarkers({ settings, machine }: Start, { id: ownId, state: { member
 
 function repairOptions({ settings, machine, network: { peers }, cause }: Start): RepairOptions {
   const { name, initialCluster, peerUrls, backup, repairsMax } = settings;
-  const key = backup?.keyFile ? ` --key-file ${backup.keyFile}` : '';
+  const key = backup?.keyFile ? ` --key-file ${shellWord(backup.keyFile)}` : '';
   return {
     damage: cause === 'removed' ? undefined : cause,
     ignoresStoredUrls: settings.updatesPeerUrls === true,
     keepsOutvoted: !settings.autoReplace,
     ...(repairsMax === undefined ? {} : { repairsMax }),
     knownPeerUrls: urlsOf(name, initialCluster).otherUrls.filter((urls) => !urls.some((url) => peerUrls.includes(url))),
-    restoreCommand: backup && `quoratectl backup restore --from '${backup.to}'${key} --data-dir NEW`,
+    restoreCommand: backup && `quoratectl backup restore --from ${shellWord(backup.to)}${key} --data-dir NEW`,
     freeBytes: () => machine.freeBytes(dataLayout(settings.dataDirectory).snapDirectory),
     isMounted: () => machine.mounts.isMounted(settings.dataDirectory),
     fetchDatabase: (...request) => peers.fetchDatabase(...request),

@@ -1,3 +1,4 @@
+import { shellWord } from '@quorate/ports/internal';
 import { ConfChange, ConfChangeType, Entry, EntryType, type HardState, hexId } from '@quorate/protocol';
 import { encodeConfigChangeContext } from '@quorate/snapshot';
 import { Membership, membershipChangeOf } from '../state/cluster/membership.ts';
@@ -63,7 +64,7 @@ function changesToBeAlone(nodeId: bigint, membership: Membership, { dataDirector
     const why = membership.isRemoved(nodeId) ? 'was removed from its cluster' : 'has not caught up with its cluster';
     throw new FatalMemberError(
       `cannot force a new cluster: member ${hexId(nodeId)} ${why}. Its data is unchanged. Use another member, or make ` +
-        `a new cluster of this one's data with \`quoratectl snapshot restore --skip-hash-check ${dataDirectory}/member/snap/db\``,
+        `a new cluster of this one's data with \`quoratectl snapshot restore --skip-hash-check ${shellWord(`${dataDirectory}/member/snap/db`)}\``,
     );
   }
   const removals = membership

@@ -1,4 +1,4 @@
-import { quoted } from '@quorate/diagnosis/internal';
+import { shellWord } from '@quorate/ports/internal';
 import { useState } from 'preact/hooks';
 import { commandFlags, loadCommandFlags } from '../cluster/command-flags.ts';
 import { memberList } from '../gateway/members.ts';
@@ -91,7 +91,9 @@ function SwitchOn() {
 function connectionFlags(): string {
   const { header, members = [] } = memberList.value ?? {};
   const serving = members.find(({ ID }) => ID === header?.member_id) ?? members[0];
-  return ['--endpoints', serving?.clientURLs?.[0] ?? 'http://127.0.0.1:2379', ...commandFlags()].map(quoted).join(' ');
+  return ['--endpoints', serving?.clientURLs?.[0] ?? 'http://127.0.0.1:2379', ...commandFlags()]
+    .map(shellWord)
+    .join(' ');
 }
 
 function Health({ status: { to, spans, verifiedMs, problem } }: { readonly status: BackupStatus }) {

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { type CallOptions, type ClientOptions, prefix as keysBelow } from '@quorate/client/raw';
+import { shellWord } from '@quorate/ports/internal';
 import { CompactionRequest, DefragmentRequest, DeleteRangeRequest, RangeRequest, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
@@ -58,7 +59,7 @@ export async function requireEmpty(cluster: Cluster, prefix: string): Promise<vo
   if (kvs.length === 0) return;
   throw new CtlError(
     exitCode.invalidInput,
-    `prefix ${JSON.stringify(prefix)} has keys. Delete with etcdctl del --prefix ${prefix} first`,
+    `prefix ${JSON.stringify(prefix)} has keys. Delete with etcdctl del --prefix ${shellWord(prefix)} first`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { keyText, shellWord } from '@quorate/ports/internal';
 import { hexId, type Member, MemberAddRequest, MemberAddResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
@@ -60,9 +61,15 @@ function startSettings(name: string, added: Member | undefined, members: readonl
     peerUrls.map((url) => `${id === added?.id ? name : known}=${url}`),
   );
   return [
-    `ETCD_NAME="${name}"`,
-    `ETCD_INITIAL_CLUSTER="${peers.join(',')}"`,
-    `ETCD_INITIAL_ADVERTISE_PEER_URLS="${added?.peerUrls.join(',') ?? ''}"`,
+    assignment('ETCD_NAME', name),
+    assignment('ETCD_INITIAL_CLUSTER', peers.join(',')),
+    assignment('ETCD_INITIAL_ADVERTISE_PEER_URLS', added?.peerUrls.join(',') ?? ''),
     'ETCD_INITIAL_CLUSTER_STATE="existing"',
   ];
+}
+
+/** Scripts expect etcdctl's double quotes, so those stay unless a shell would act on something between them. */
+function assignment(variable: string, value: string): string {
+  const isLiteral = !/[$`"!\u201c-\u201e]/.test(value) && keyText(Buffer.from(value)) === value;
+  return `${variable}=${isLiteral ? `"${value}"` : shellWord(value)}`;
 }

@@ -1,4 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
+import { shellCommand } from '@quorate/ports/internal';
 import { hexId, Member, MemberAddResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
@@ -70,7 +71,13 @@ async function replace(
     });
   } catch (error) {
     if (!(error instanceof CtlError)) throw error;
-    const command = `${context.tool.name} member replace ${context.args[0]} --peer-urls=${lost.peerUrls.join(',')}`;
+    const command = shellCommand(
+      context.tool.name,
+      'member',
+      'replace',
+      ...context.args,
+      `--peer-urls=${lost.peerUrls}`,
+    );
     throw new CtlError(error.exitCode, error.message, error.hint ?? `To try again or to continue, run: ${command}`);
   }
 }

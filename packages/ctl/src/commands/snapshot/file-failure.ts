@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { quoted } from '@quorate/diagnosis/internal';
 import { DiskError, recoveryAdvice } from '@quorate/ports';
+import { shellWord } from '@quorate/ports/internal';
 import { SnapshotError } from '@quorate/snapshot';
 import { CtlError, exitCode } from '../../ctl-error.ts';
 import { systemReason } from '../../text/system-reason.ts';
@@ -41,7 +41,7 @@ export function snapshotFailure(error: unknown, path?: string): unknown {
     return new CtlError(
       exitCode.error,
       `${path} is ${packing.name}: unpack it first`,
-      `${packing.command} ${quoted(path)}`,
+      `${packing.command} ${shellWord(path)}`,
     );
   }
   const failure = fileFailure(error);

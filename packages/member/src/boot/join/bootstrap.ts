@@ -1,3 +1,4 @@
+import { shellWord } from '@quorate/ports/internal';
 import { ConfChange, hexId } from '@quorate/protocol';
 import type { ClusterMember } from '@quorate/snapshot';
 import { membershipChangeOf } from '../../state/cluster/membership.ts';
@@ -99,7 +100,7 @@ function requireNeverStarted(member: ClusterMember, walDirectory: string): void 
   if (walDirectory === '') throw new Error(problem);
   throw new Error(
     `${problem}, but there is no log in ${walDirectory}; use the right ` +
-      `directory, or run "quoratectl member replace ${member.name}" and start it with an empty one`,
+      `directory, or run "quoratectl member replace ${shellWord(member.name)}" and start it with an empty one`,
   );
 }
 
