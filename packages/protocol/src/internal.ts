@@ -43,7 +43,13 @@ export {
 export { prefixLength, startsWith } from './prefix-length.ts';
 export { type RecentEvent, recentEventMinutes } from './recent-events.ts';
 export { remoteFirst } from './remote-first.ts';
-export { restoredRevisionMax, startRevisionMax } from './revision-limit.ts';
+export {
+  clockedRevisionMin,
+  restoredRevisionMax,
+  revisionAfterRestore,
+  revisionJump,
+  startRevisionMax,
+} from './revision-limit.ts';
 export { weightOf } from './traffic-weight.ts';
 export { unlessAborted } from './unless-aborted.ts';
 export { metricsOfUnreadyMember } from './unready-metrics.ts';

@@ -1,8 +1,8 @@
 export { decodeLogIdentity, encodeLogIdentity, isFingerprint, type LogIdentity } from './cluster/log-identity.ts';
 export { readFile, writeDurably } from './database/files.ts';
 export { trailerBytes } from './database/snapshot-blobs.ts';
-export { emptyFingerprint, revisionOfFingerprint } from './restore/data-fingerprint.ts';
-export { consumeRestoreMarker } from './restore/restore-marker.ts';
+export { awaitsRaise, emptyFingerprint, raiseSuffix, revisionOfFingerprint } from './restore/data-fingerprint.ts';
+export { consumeRestoreMarker, type RestoreMarker, readRestoreMarker } from './restore/restore-marker.ts';
 export { hasMember } from './restore/restore-snapshot.ts';
 export type { SalvageReport } from './salvage/salvage-report.ts';
 export { salvageSnapshot } from './salvage/salvage-snapshot.ts';

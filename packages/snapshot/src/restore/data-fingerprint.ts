@@ -52,6 +52,14 @@ export function revisionOfFingerprint(fingerprint: string): number {
   return Number(/^revision=(\d+)/.exec(fingerprint)?.[1]);
 }
 
+/** Ends the fingerprint of a restore that leaves it to the cluster to raise the revision by the clock. */
+export const raiseSuffix = ',raise';
+
+/** Whether the cluster that was restored with this fingerprint raises its revision before it first serves. */
+export function awaitsRaise(fingerprint: string | undefined): boolean {
+  return fingerprint?.endsWith(raiseSuffix) ?? false;
+}
+
 /** Decides which records outlast a compaction. It must be asked about them from the newest to the oldest. */
 class Survivors {
   readonly #seen = Array.from({ length: keySets }, () => new Set<string>());

@@ -11,12 +11,20 @@ export interface RestoreMarker {
   readonly fingerprint: string;
   /** Where the restore wrote the log. */
   readonly walDirectory: string;
+  /** Set if it ran with `--if-missing`: because the directory was empty, and not because somebody decided so. */
+  readonly isUnattended?: true;
 }
 
 const pathIn = (memberDirectory: string) => `${memberDirectory}/restored`;
 
 export function writeRestoreMarker(disk: Disk, memberDirectory: string, marker: RestoreMarker): Promise<void> {
   return writeDurably(disk, memberDirectory, pathIn(memberDirectory), Buffer.from(`${JSON.stringify(marker)}\n`));
+}
+
+/** The marker, if there is one that can be parsed. It stays in place. */
+export async function readRestoreMarker(disk: Disk, memberDirectory: string): Promise<RestoreMarker | undefined> {
+  const path = pathIn(memberDirectory);
+  return (await disk.kind(path)) === 'file' ? parsed(await readFile(disk, path)) : undefined;
 }
 
 /**

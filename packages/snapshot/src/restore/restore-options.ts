@@ -42,6 +42,8 @@ export interface NewMemberOptions {
    * the fingerprint by which members notice that they were restored from different data.
    */
   readonly isTemporary?: boolean;
+  /** Set it if the restore runs whenever the directory is empty, as with `--if-missing`. The member is told so. */
+  readonly isUnattended?: boolean;
 }
 
 /** The flags of `etcdutl snapshot restore`, with the same defaults. */

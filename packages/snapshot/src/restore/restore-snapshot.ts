@@ -57,7 +57,13 @@ export async function restoreMember(options: NewMemberOptions, origin: DatabaseO
     await makeDurableDirectory(disk, parentOf(walDirectory));
     const { transactionId, fingerprint } = await restoreDatabase(plan, origin, `${snapDirectory}/db`);
     if (fingerprint !== undefined) {
-      await writeRestoreMarker(disk, parentOf(snapDirectory), { transactionId, fingerprint, walDirectory });
+      const marker = {
+        transactionId,
+        fingerprint,
+        walDirectory,
+        ...(options.isUnattended && { isUnattended: true as const }),
+      };
+      await writeRestoreMarker(disk, parentOf(snapDirectory), marker);
     }
     isLogBegun = true;
     await restoreLog(plan, fingerprint);

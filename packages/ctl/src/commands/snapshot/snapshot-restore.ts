@@ -25,6 +25,7 @@ export async function snapshotRestore(context: CommandContext): Promise<void> {
       return;
     }
     const restored = await restoreSnapshot({
+      isUnattended: flags.bool('if-missing'),
       ...(await resolvedMemberOptions(flags)),
       snapshotPath,
       skipHashCheck: flags.bool('skip-hash-check'),
