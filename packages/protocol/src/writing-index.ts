@@ -4,9 +4,10 @@ export { afterGrace } from './writing/after-grace.ts';
 export { batchesOf } from './writing/batches.ts';
 export { describeUnwritten } from './writing/describe-unwritten.ts';
 export { groupedKeysMax, type PlannedWrite, txnOpsMax } from './writing/guarded-txn.ts';
+export { type LeaseSource, leaseToAttach, livingLeases } from './writing/lease-rule.ts';
 export { type Change, Overwriter, type RepeatingStore } from './writing/overwriter.ts';
 export {
-  hasValue,
+  isAsWritten,
   type KeyStore,
   readKeys,
   type StoredKey,

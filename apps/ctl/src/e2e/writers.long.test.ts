@@ -340,15 +340,6 @@ it("the API carries out a recovery's preview, and says which keys have changed s
   expect(await storedKeys()).toEqual(['to/101']);
 });
 
-it('an export as CSV has three columns, and warns that it drops leases', async () => {
-  await using lease = await client.leases.grant(3600);
-  await client.kv.put('leased', 'old', { lease });
-  expect(await run('get leased -w csv')).toMatchObject({
-    stdout: expect.stringMatching(/key,value,encoding\r\nleased,old,\r\n$/),
-    stderr: 'Warning: CSV has no column for leases: a key that has one will not expire if this file is imported.\n',
-  });
-});
-
 it.each([
   ['quoratectl', 'input'],
   ['etcdctl', ''],
@@ -357,28 +348,48 @@ it.each([
   expect(await runTool('ours', tool, args, { stdin: 'input' })).toMatchObject({ stdout: Buffer.from(stdout) });
 });
 
-it('history --restore says what becomes of the lease', async () => {
-  const lease = await client.leases.grant(3600);
-  const { revision } = await client.kv.put('leased', 'old', { lease });
-  const restored = async () => (await run(`history leased --restore ${revision}`)).stderr;
-  await client.kv.put('leased', 'new', { lease });
-  expect(await restored()).toBe('Warning: A key keeps the lease that it has in the cluster, and will expire.\n');
+it('history --restore writes the lease that the key had, and refuses if that has ended', async () => {
+  const [lease, other] = [await client.leases.grant(3600), await client.leases.grant(3600)];
+  const permanent = await client.kv.put('leased', 'old');
+  const leased = await client.kv.put('leased', 'old', { lease });
+  await client.kv.put('leased', 'new', { lease: other });
+  const restore = ({ revision }: typeof leased, flag = '') => run(`history leased --restore ${revision}${flag}`);
+  expect(await restore(leased)).toMatchObject({ code: 0, stderr: '' });
+  expect(await client.kv.get('leased')).toMatchObject({ lease: lease.id });
+  await restore(permanent);
+  expect(await client.kv.get('leased')).toMatchObject({ lease: 0n });
+  await restore(leased);
   await lease.revoke();
-  expect(await restored()).toBe('Warning: Leases are not restored: a key that had one will not expire.\n');
+  expect(await restore(leased)).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/has ended.*--without-leases/s),
+  });
+  expect(await client.kv.get('leased')).toBeUndefined();
+  await restore(leased, ' --without-leases');
   expect(await client.kv.get('leased')).toMatchObject({ lease: 0n });
 });
 
-it.each(['jsonl', 'yaml', 'json'])('import says what becomes of the leases in an export as %s', async (format) => {
-  const lease = await client.leases.grant(3600);
+it.each(['jsonl', 'yaml', 'json', 'json --decode', 'csv'])('import of %s holds no lock for ever', async (format) => {
+  const [lease, other] = [await client.leases.grant(3600), await client.leases.grant(3600)];
   await client.kv.put('lock/a', 'old', { lease });
-  const { stdout } = await run(`get --prefix lock/ -w ${format}`);
-  const imported = async () => (await run('import -', member.endpoint, undefined, stdout)).stderr.split('\n')[0];
-  await client.kv.put('lock/a', 'new', { lease });
-  expect(await imported()).toBe('Warning: A key keeps the lease that it has in the cluster, and will expire.');
+  await client.kv.put('lock/permanent', 'old');
+  const exported = await run(`get --prefix lock/ -w ${format}`);
+  expect(exported.stderr).toBe('');
+  const imported = (flag = '') => run(`import -${flag}`, member.endpoint, undefined, exported.stdout);
+  const leases = async () => (await client.kv.range(prefix('lock/'))).kvs.map(({ lease }) => lease);
+  await client.kv.delete('lock/a');
+  await client.kv.put('lock/permanent', 'old', { lease: other });
+  expect(await imported()).toMatchObject({ code: 0, stdout: 'created lock/a\nchanged lock/permanent\n' });
+  expect(await leases()).toEqual([lease.id, 0n]);
   await lease.revoke();
-  expect(await client.kv.get('lock/a')).toBeUndefined();
-  expect(await imported()).toBe('Warning: Leases are not imported: a key that had one will not expire.');
-  expect(await client.kv.getText('lock/a')).toBe('old');
+  expect(await imported()).toMatchObject({
+    code: 0,
+    stdout: 'left out lock/a\n',
+    stderr: expect.stringMatching(/^0 keys written, 1 had .*\n1 key left out.*--without-leases/),
+  });
+  expect(await leases()).toEqual([0n]);
+  await imported(' --without-leases');
+  expect(await leases()).toEqual([0n, 0n]);
 });
 
 /** What happens to a call of a backup target, and the exit code that follows. */

@@ -3,6 +3,8 @@ import { RecoveryAction } from '@quorate/protocol';
 import {
   batchesOf,
   groupedKeysMax,
+  leaseToAttach,
+  livingLeases,
   type WriteOptions,
   type WriteReport,
   writeKeys,
@@ -52,12 +54,10 @@ export class RecoveryPlan {
     includes: (key: Uint8Array) => boolean,
   ): Promise<RecoveryPlan> {
     const plan = new RecoveryPlan(cluster, choices);
-    const isAlive = new Map([[0n, false]]);
+    const isAlive = livingLeases(cluster);
     for await (const change of changes) {
       if (!includes(change.key)) continue;
-      const lease = change.before?.lease ?? 0n;
-      if (!isAlive.has(lease)) isAlive.set(lease, await cluster.hasLease(lease));
-      plan.add(change, isAlive.get(lease) === true);
+      plan.add(change, await isAlive(change.before?.lease ?? 0n));
     }
     return plan;
   }
@@ -65,17 +65,15 @@ export class RecoveryPlan {
   /** @param hasLease whether the lease that the key had still exists */
   add(change: KeyChange, hasLease: boolean): void {
     const { key, before, after } = change;
-    const action = this.#actionFor(change, hasLease);
+    const lease = leaseToAttach(before?.lease ?? 0n, hasLease, this.#choices.withoutLeases);
+    const action = lease === 'ended' ? RecoveryAction.LeaseEnded : this.#actionFor(change);
     this.keys.push({ key, action });
-    if (before === undefined || (action !== RecoveryAction.PutBack && action !== RecoveryAction.Overwrite)) return;
-    const lease = hasLease ? before.lease : 0n;
+    if (before === undefined || lease === 'ended' || action === RecoveryAction.Keep) return;
     this.puts.push({ key, value: before.value, lease, modRevision: after?.modRevision ?? 0 });
   }
 
-  #actionFor({ before, after }: KeyChange, hasLease: boolean): RecoveryAction {
+  #actionFor({ before, after }: KeyChange): RecoveryAction {
     if (before === undefined) return RecoveryAction.KeepCreated;
-    // Without its lease, the key remains for ever.
-    if (before.lease !== 0n && !hasLease && !this.#choices.withoutLeases) return RecoveryAction.LeaseEnded;
     if (after === undefined) return RecoveryAction.PutBack;
     return this.#choices.overwrites ? RecoveryAction.Overwrite : RecoveryAction.Keep;
   }

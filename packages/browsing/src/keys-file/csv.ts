@@ -1,5 +1,5 @@
 import Papa from 'papaparse';
-import { bytesOf, encodingOf, type FoundEntry, isLease, Mistake, type ReadOptions } from './entry.ts';
+import { bytesOf, encodingOf, type FoundEntry, leaseOf, Mistake, type ReadOptions } from './entry.ts';
 
 /** The row that names the columns. */
 export interface CsvHeader {
@@ -20,6 +20,14 @@ const titleLinesMax = 20;
  * apostrophe in front makes it text.
  */
 const formulaStart = /^'*[=+\-@\t\r\n\uff1d\uff0b\uff0d\uff20]/;
+
+/**
+ * Whether a formula begins inside a text. Where `;` or a tab separates cells, a spreadsheet does not honour the quotes
+ * of a cell that follows a comma, so each of these and each line break begins a cell.
+ */
+export function hidesFormula(text: string): boolean {
+  return /[;\t\r\n]"*[=+\-@\uff1d\uff0b\uff0d\uff20]/.test(text);
+}
 
 /** Writes rows, each with its line break. */
 export function csvLines(rows: readonly (readonly string[])[]): string {
@@ -54,7 +62,7 @@ export function csvEntries(
   { offset: start, delimiter, isSpaced, names }: CsvHeader,
   options: ReadOptions,
 ): FoundEntry[] {
-  const [keyAt = 0, valueAt = 0, encodingAt = 0] = ['key', 'value', 'encoding'].map((name) => {
+  const [keyAt = 0, valueAt = 0, encodingAt = 0, leaseAt = 0] = ['key', 'value', 'encoding', 'lease'].map((name) => {
     if (names.indexOf(name) !== names.lastIndexOf(name)) throw new Mistake(start, `the column ${name} is there twice`);
     return names.indexOf(name);
   });
@@ -83,7 +91,7 @@ export function csvEntries(
     entries.push({
       offset,
       isAssumedText: encodingAt < 0 && options.encoding === undefined,
-      hasLease: isLease(cells[names.indexOf('lease')]),
+      lease: leaseAt < 0 ? undefined : leaseOf(cells[leaseAt] ?? '', offset),
       key: bytesOf(fromCell(key), encoding, offset),
       value: bytesOf(fromCell(value), encoding, offset),
     });

@@ -5,7 +5,7 @@ import {
   type Encoding,
   encodingOf,
   type FoundEntry,
-  isLease,
+  leaseOf,
   Mistake,
   quoted,
   type ReadOptions,
@@ -139,7 +139,7 @@ function mayBeText({ key, value }: FoundEntry): boolean {
 }
 
 function entryOf({ offset, fields }: Pair, known: Encoding | undefined, mayLackValue: boolean): FoundEntry {
-  const [key, value, lease] = [fields.get('key'), fields.get('value'), fields.get('lease')];
+  const [key, value] = [fields.get('key'), fields.get('value')];
   const encoding = known ?? 'text';
   if (key === undefined) throw new Mistake(offset, 'the key is missing');
   if (value === undefined && !mayLackValue) {
@@ -151,10 +151,17 @@ function entryOf({ offset, fields }: Pair, known: Encoding | undefined, mayLackV
   return {
     offset: key.offset,
     isAssumedText: known === undefined && wrapped(key) === undefined,
-    hasLease: lease !== undefined && 'text' in lease && isLease(lease.text),
+    lease: leaseIn(fields),
     key: bytesIn(key, 'the key', encoding),
     value: value === undefined ? new Uint8Array(0) : bytesIn(value, 'the value', encoding),
   };
+}
+
+/** A response leaves out the lease of a key that has none. A file that somebody has written says nothing by that. */
+function leaseIn(fields: Fields): bigint | undefined {
+  const lease = fields.get('lease');
+  if (lease !== undefined) return leaseOf('text' in lease ? lease.text : textOf(lease, 'the lease'), lease.offset);
+  return ['create_revision', 'mod_revision', 'version'].every((name) => fields.has(name)) ? 0n : undefined;
 }
 
 function bytesIn(part: Part, what: string, encoding: Encoding): FoundEntry['key'] {

@@ -4,8 +4,8 @@ import { type Bytes, fromBase64 } from '../base64.ts';
 export interface FileEntry {
   readonly key: Bytes;
   readonly value: Bytes;
-  /** Set if the file says that the key had a lease. */
-  readonly hadLease?: true;
+  /** The lease that the key had; 0 for none. `undefined` if the file does not say. */
+  readonly lease?: bigint | undefined;
 }
 
 /** An entry, and where it is in the text of its file. */
@@ -13,7 +13,6 @@ export interface FoundEntry extends FileEntry {
   readonly offset: number;
   /** Whether it was read as text only because nothing names an encoding. */
   readonly isAssumedText: boolean;
-  readonly hasLease: boolean;
 }
 
 /** How a file is read. */
@@ -73,9 +72,15 @@ export function looksEncoded(text: string): boolean {
   return text.endsWith('=') || /^[^\p{C}\ufffd]+$/u.test(new TextDecoder().decode(fromBase64(text)));
 }
 
-/** Whether the field `lease` names one. */
-export function isLease(text: string | undefined): boolean {
-  return !['', '0', 'null'].includes(text?.trim() ?? '');
+/** The id in the field `lease`, which is in decimal, or in hexadecimal after `0x`. 0 if it names none. */
+export function leaseOf(field: string, offset: number): bigint {
+  const text = field.trim();
+  if (text === '' || text === 'null') return 0n;
+  if (/^(-?\d{1,19}|0x[\da-f]{1,16})$/i.test(text)) return BigInt.asIntN(64, BigInt(text));
+  const cause = /\de\+\d/i.test(text)
+    ? 'a program has rounded it, so export the keys again'
+    : 'write it in decimal, or in hexadecimal after 0x';
+  throw new Mistake(offset, `${quoted(text)} is not the id of a lease: ${cause}`);
 }
 
 /** Enough of a text to find it in its file. */

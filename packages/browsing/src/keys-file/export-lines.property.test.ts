@@ -1,7 +1,10 @@
 import fc from 'fast-check';
+import Papa from 'papaparse';
 import { expect, it } from 'vitest';
 import { fileStart, linesOf } from './export-lines.ts';
 import { readEntries } from './read-entries.ts';
+
+type Pair = { key: Uint8Array<ArrayBuffer>; value: Uint8Array<ArrayBuffer>; lease: 0n };
 
 const special = [...'"\',;|= \t\r\n\0#{-\ufeff\u2028é\u{1f600}', 'key', 'value'];
 const text = fc.string({ unit: fc.constantFrom(...special), maxLength: 6 });
@@ -19,19 +22,39 @@ it.each(['json', 'csv'] as const)('what is exported as %s is imported as it was'
   fc.assert(
     fc.property(entries, (all) => {
       const parts = [all.slice(0, 2), all.slice(2)].map((part) => linesOf(part, format));
-      expect(readEntries(Buffer.from(fileStart(format) + parts.join('')))).toEqual(
-        all.map(({ key, value, lease }) => ({
-          key,
-          value,
-          ...(format === 'json' && lease !== 0n && { hadLease: true }),
-        })),
-      );
+      expect(readEntries(Buffer.from(fileStart(format) + parts.join('')))).toEqual(all);
     }),
     { numRuns: process.env.QUORATE_CASES === 'many' ? 5000 : 100 },
   );
 });
 
-it('reads a CSV file with a fourth column for leases', () => {
-  const entries = readEntries(Buffer.from('key,value,encoding,lease\r\na,1,text,7\r\nb,2,,\r\n'));
-  expect(entries.map(({ hadLease }) => hadLease)).toEqual([true, undefined]);
+it.each([';', '\t', ','])('no cell is a formula where %j separates cells', (delimiter) => {
+  const cellsOf = (all: Parameters<typeof linesOf>[0]) =>
+    Papa.parse<string[]>(linesOf(all, 'csv'), { delimiter }).data.flat();
+  const examples = ['a;=1+1;', 'a\t=1+1\t', 'a\r\n@A1', 'a;"=1+1";', '=1+1'].map((value): [Pair[]] => [
+    [{ key: Uint8Array.of(107), value: new TextEncoder().encode(value), lease: 0n }],
+  ]);
+  fc.assert(
+    fc.property(entries, (all) => {
+      expect(cellsOf(all).filter((cell) => /^[=+\-@]/.test(cell))).toEqual([]);
+    }),
+    { examples, numRuns: process.env.QUORATE_CASES === 'many' ? 5000 : 100 },
+  );
+});
+
+const leasesIn = (file: string) => readEntries(Buffer.from(file)).map(({ lease }) => lease);
+
+it.each([
+  ['key,value,encoding,lease\r\na,1,text,7\r\nb,2,,\r\nc,3,,0x1F\r\n', [7n, 0n, 31n]],
+  ['key,value\r\n/a,1\r\n', [undefined]],
+  ['{"/a": "1"}', [undefined]],
+  ['{"key":"/a","value":"1"}', [undefined]],
+  ['{"kvs":[{"key":"L2E=","create_revision":2,"mod_revision":2,"version":1,"value":"MQ=="}]}', [0n]],
+  ['{"kvs":[{"key":"L2E=","value":"MQ==","lease":7587869785767123457}]}', [7587869785767123457n]],
+])('reads the leases of %j', (file, leases) => {
+  expect(leasesIn(file)).toEqual(leases);
+});
+
+it('refuses a lease that a spreadsheet has rounded', () => {
+  expect(() => leasesIn('key,value,lease\n/a,1,7.58787E+18')).toThrow(/^line 2: .* a program has rounded it/);
 });

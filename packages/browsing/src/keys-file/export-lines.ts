@@ -1,5 +1,5 @@
 import { toBase64 } from '../base64.ts';
-import { csvLines } from './csv.ts';
+import { csvLines, hidesFormula } from './csv.ts';
 import { type Encoding, looksEncoded } from './entry.ts';
 
 /** How exported keys are written. `json` has one object a line. */
@@ -17,21 +17,9 @@ interface Row {
   readonly key: string;
   readonly value: string;
   readonly encoding?: Encoding;
-  /** In decimal, and only in JSON. It is not imported, but `import` warns of it. */
-  readonly lease?: string;
 }
 
-const columns = ['key', 'value', 'encoding'] as const;
-
-export function hasLease({ lease }: Pair): boolean {
-  return Boolean(lease);
-}
-
-/** For an export as CSV, in which so many keys have a lease. */
-export function droppedLeasesWarning(keys: number): string {
-  const which = keys === 1 ? 'a key that has one' : `${keys} keys that have one`;
-  return `CSV has no column for leases: ${which} will not expire if this file is imported.`;
-}
+const columns = ['key', 'value', 'encoding', 'lease'];
 
 /** What a file begins with. Spreadsheets recognise UTF-8 by the first character. */
 export function fileStart(format: ExchangeFormat): string {
@@ -41,24 +29,34 @@ export function fileStart(format: ExchangeFormat): string {
 /** Writes keys and their values as lines of a file. */
 export function linesOf(pairs: readonly Pair[], format: ExchangeFormat): string {
   if (pairs.length === 0) return '';
-  const rows = pairs.map((pair): Row => {
-    const row = rowOf(pair);
-    // Without an encoding, a row with a lease would be taken for etcdctl's, which is in base64.
-    return format === 'json' && hasLease(pair)
-      ? { ...row, encoding: row.encoding ?? 'text', lease: `${pair.lease}` }
-      : row;
-  });
-  if (format === 'json') return `${rows.map((row) => JSON.stringify(row)).join('\n')}\n`;
-  return csvLines(rows.map((row) => columns.map((column) => row[column] ?? '')));
+  return format === 'json' ? `${pairs.map(jsonLine).join('\n')}\n` : csvLines(pairs.map(csvCells));
+}
+
+/** It also says that a key has no lease. Without an encoding, it would be taken for etcdctl's, which is in base64. */
+function jsonLine(pair: Pair): string {
+  const { key, value, encoding = 'text' } = rowOf(pair);
+  return JSON.stringify({ key, value, encoding, lease: `${pair.lease ?? 0}` });
+}
+
+function csvCells(pair: Pair): readonly string[] {
+  const row = rowOf(pair);
+  const { key, value, encoding = '' } = hidesFormula(row.key) || hidesFormula(row.value) ? base64Row(pair) : row;
+  // A spreadsheet would round a decimal id to 15 digits.
+  const lease = BigInt.asUintN(64, BigInt(pair.lease ?? 0));
+  return [key, value, encoding, lease === 0n ? '' : `0x${lease.toString(16)}`];
 }
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-function rowOf({ key, value }: Pair): Row {
+function rowOf(pair: Pair): Row {
   try {
-    const row = { key: decoder.decode(key), value: decoder.decode(value) };
+    const row = { key: decoder.decode(pair.key), value: decoder.decode(pair.value) };
     return looksEncoded(row.key) ? { ...row, encoding: 'text' } : row;
   } catch {
-    return { key: toBase64(key), value: toBase64(value), encoding: 'base64' };
+    return base64Row(pair);
   }
+}
+
+function base64Row({ key, value }: Pair): Row {
+  return { key: toBase64(key), value: toBase64(value), encoding: 'base64' };
 }

@@ -1,47 +1,58 @@
-import { hasValue, type KeyStore, readKeys, type StoredKey } from '@quorate/protocol/internal/writing';
+import {
+  isAsWritten,
+  type KeyStore,
+  type LeaseSource,
+  leaseToAttach,
+  livingLeases,
+  readKeys,
+} from '@quorate/protocol/internal/writing';
 
-interface Entry {
+/** A key to import, copy or restore. */
+export interface WantedKey {
   readonly key: Uint8Array;
   readonly value: Uint8Array;
-  readonly hadLease?: boolean;
+  /** The lease that the key had; 0 for none. If that is unknown, a key that exists keeps its own. */
+  readonly lease?: bigint | undefined;
 }
 
 /** How an entry compares with the key in the cluster. */
 export interface Comparison {
   /** 0 if the key does not exist. */
   readonly modRevision: number;
+  /** The lease to write the key with, as in a `PlannedWrite`. */
+  readonly lease: bigint | undefined;
+  /** Whether the key has this value and this lease already. */
   readonly isSame: boolean;
-  /** Whether the key had a lease where it was exported. */
-  readonly hadLease: boolean;
-  /** Whether it has one in the cluster, which a write leaves as it is. */
-  readonly hasLease: boolean;
+  /** Whether the key must not be written, because its lease has ended. */
+  readonly isLeftOut: boolean;
 }
 
-/** Compares entries with the keys in the cluster. A lease is `undefined` or 0 if there is none. */
+/** Leases that are asked for at once. */
+const leasesAtOnceMax = 64;
+
+/**
+ * Compares entries with the keys in the cluster, and decides their leases with `leaseToAttach`. Write those that are
+ * neither the same nor left out.
+ *
+ * @param withoutLeases whether keys whose lease has ended are written as permanent keys
+ */
 export async function planImport(
-  store: Pick<KeyStore<StoredKey & { readonly lease: bigint | string | undefined }>, 'read'>,
-  entries: readonly Entry[],
-): Promise<readonly (Entry & Comparison)[]> {
-  const plan: (Entry & Comparison)[] = [];
+  store: Pick<KeyStore, 'read'> & LeaseSource,
+  entries: readonly WantedKey[],
+  withoutLeases = false,
+): Promise<readonly (WantedKey & Comparison)[]> {
+  const isAlive = livingLeases(store);
+  const leases = [...new Set(entries.map(({ lease = 0n }) => lease))];
+  for (let at = 0; at < leases.length; at += leasesAtOnceMax) {
+    await Promise.all(leases.slice(at, at + leasesAtOnceMax).map(isAlive));
+  }
+  const plan: (WantedKey & Comparison)[] = [];
   // Only a few values of the cluster are held at a time.
-  for await (const [{ key, value, hadLease = false }, stored] of readKeys(store, entries)) {
-    const modRevision = stored?.modRevision ?? 0;
-    plan.push({ key, value, hadLease, modRevision, isSame: hasValue(stored, value), hasLease: Boolean(stored?.lease) });
+  for await (const [{ key, value, lease: had }, stored] of readKeys(store, entries)) {
+    const chosen = had === undefined ? undefined : leaseToAttach(had, await isAlive(had), withoutLeases);
+    const isLeftOut = chosen === 'ended';
+    const write = { key, value, lease: isLeftOut ? had : chosen, modRevision: stored?.modRevision ?? 0 };
+    plan.push({ ...write, isLeftOut, isSame: !isLeftOut && isAsWritten(stored, write) });
   }
   return plan;
-}
-
-/** Says which keys will expire although the file does not say so, and the reverse. */
-export function leaseWarnings(
-  plan: readonly Pick<Comparison, 'hadLease' | 'hasLease' | 'isSame'>[],
-  verb = 'imported',
-): readonly string[] {
-  const dropped = plan.filter(({ hadLease, hasLease }) => hadLease && !hasLease).length;
-  const kept = plan.filter(({ hasLease, isSame }) => hasLease && !isSame).length;
-  const keys = dropped === 1 ? 'a key' : `${dropped} keys`;
-  const keep = kept === 1 ? 'A key keeps the lease that it has' : `${kept} keys keep the leases that they have`;
-  return [
-    ...(dropped > 0 ? [`Leases are not ${verb}: ${keys} that had one will not expire.`] : []),
-    ...(kept > 0 ? [`${keep} in the cluster, and will expire.`] : []),
-  ];
 }

@@ -18,7 +18,7 @@ export function readEntries(file: Uint8Array, options: ReadOptions = {}): FileEn
     const entries = entriesIn(text, options);
     refuseHiddenBase64(entries);
     warnOfBase64Values(entries, options);
-    return entries.map(({ key, value, offset, hasLease }) => {
+    return entries.map(({ key, value, offset, lease }) => {
       if (key.length === 0) throw new Mistake(offset, 'the key is empty');
       const name = key.join();
       const first = offsets.get(name);
@@ -26,7 +26,7 @@ export function readEntries(file: Uint8Array, options: ReadOptions = {}): FileEn
         throw new Mistake(offset, `the key ${quoted(new TextDecoder().decode(key))} is in line ${lineAt(first)} too`);
       }
       offsets.set(name, offset);
-      return { key, value, ...(hasLease && { hadLease: true }) };
+      return { key, value, ...(lease !== undefined && { lease }) };
     });
   } catch (error) {
     if (!(error instanceof Mistake)) throw error;

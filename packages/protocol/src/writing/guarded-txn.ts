@@ -6,7 +6,7 @@ export interface PlannedWrite {
   /** `undefined` deletes the key. */
   readonly value: Uint8Array | undefined;
   /** 0 for none. Without it, a key that exists keeps its lease. */
-  readonly lease?: bigint;
+  readonly lease?: bigint | undefined;
   /** The revision that the key must have; 0 if it must not exist, and `undefined` for any. */
   readonly modRevision: number | undefined;
 }

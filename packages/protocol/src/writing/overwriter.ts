@@ -1,6 +1,6 @@
 import type { TxnRequest } from '../gen/rpc.ts';
 import type { PlannedWrite, TxnOutcome } from './guarded-txn.ts';
-import { hasValue, type StoredKey, writeKeys } from './write-keys.ts';
+import { isAsWritten, type StoredKey, writeKeys } from './write-keys.ts';
 
 export type Change = Pick<PlannedWrite, 'key' | 'value'>;
 
@@ -96,7 +96,7 @@ export class Overwriter {
     try {
       for (const late of this.#late.filter(({ isDeleted }) => isDeleted)) {
         const [found] = await this.#store.read([late.key]);
-        if (found === undefined || !late.isDeleted || !hasValue(found, late.value)) continue;
+        if (found === undefined || !late.isDeleted || !isAsWritten(found, late)) continue;
         await this.#writeOnce([{ key: late.key, value: undefined, modRevision: found.modRevision }]);
       }
     } catch {

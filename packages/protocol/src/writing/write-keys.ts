@@ -6,6 +6,8 @@ import { groupsOf, guardedTxn, type PlannedWrite, type TxnOutcome, txnOpsMax, wr
 export interface StoredKey {
   readonly value: Uint8Array;
   readonly modRevision: number;
+  /** 0 or `undefined` for none. The JSON gateway has it as text. */
+  readonly lease?: bigint | string | undefined;
 }
 
 /** The cluster that is written to. Its errors have gRPC's status as `grpcCode` or as `code`. */
@@ -122,7 +124,7 @@ async function settleChanged(store: KeyStore, writes: readonly PlannedWrite[], r
   const revisions = [];
   // The report is changed only once all keys are read.
   for await (const [write, stored] of readKeys(store, writes)) {
-    revisions.push({ write, revision: stored?.modRevision ?? 0, isWritten: hasValue(stored, write.value) });
+    revisions.push({ write, revision: stored?.modRevision ?? 0, isWritten: isAsWritten(stored, write) });
   }
   return revisions.flatMap(({ write, revision, isWritten }) => {
     if (revision === write.modRevision) return [write];
@@ -144,7 +146,11 @@ export async function* readKeys<Item extends { readonly key: Uint8Array }, Store
   }
 }
 
-/** Whether a key has this value. `undefined` stands for a key that does not exist. */
-export function hasValue(stored: StoredKey | undefined, value: Uint8Array | undefined): boolean {
-  return stored === undefined || value === undefined ? stored === value : compareBytes(stored.value, value) === 0;
+/** Whether a key has the value and the lease that a write gives it. `undefined` stands for a key that does not exist. */
+export function isAsWritten(
+  stored: StoredKey | undefined,
+  { value, lease }: Pick<PlannedWrite, 'value' | 'lease'>,
+): boolean {
+  if (stored === undefined || value === undefined) return stored === value;
+  return compareBytes(stored.value, value) === 0 && (lease === undefined || lease === BigInt(stored.lease ?? 0));
 }

@@ -48,6 +48,11 @@ export const expectedFailures: readonly ExpectedFailure[] = [
     change: 'The log says when a peer probably refuses our certificate',
     skips: 'handshakes that end with the connection are reported once',
   },
+  {
+    names:
+      /: (an export as CSV has three columns|history --restore says what becomes|import says what becomes of the leases)/,
+    change: '`import` and `history --restore` treat leases as `backup recover` does',
+  },
 
   // Complete lists that have grown.
   { names: /: completion in bash quoratectl snapshot $/, change: '`snapshot salvage` makes a snapshot' },

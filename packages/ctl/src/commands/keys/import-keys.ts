@@ -1,4 +1,5 @@
-import { leaseWarnings, planImport } from '@quorate/browsing/internal';
+import { planImport, type WantedKey } from '@quorate/browsing/internal';
+import { services } from '@quorate/protocol';
 import type { PlannedWrite } from '@quorate/protocol/internal/writing';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
@@ -16,9 +17,12 @@ export async function importKeys(context: CommandContext): Promise<void> {
   const warn = (text: string) => io.stderr.write(`Warning: ${text}\n`);
   const entries = await readKeysFile(path, io, flags.string('encoding'), warn);
   using cluster = await Cluster.connect(context);
-  const planned = await planImport({ read: (keys) => Promise.all(keys.map((key) => readKey(cluster, key))) }, entries);
-  leaseWarnings(planned).forEach(warn);
-  const plan = planned.filter(({ isSame }) => !isSame);
+  const planned = await planWrites(context, cluster, entries);
+  const plan = planned.filter(({ isSame, isLeftOut }) => !isSame && !isLeftOut);
+  const leftOut = planned.filter(({ isLeftOut }) => isLeftOut);
+  const names = new TextWriter();
+  for (const { key } of leftOut) names.line('left out ', new Name(key));
+  await names.printTo(io.stdout);
   let written = 0;
   const list = async (writes: readonly PlannedWrite[]) => {
     written += writes.length;
@@ -28,7 +32,20 @@ export async function importKeys(context: CommandContext): Promise<void> {
   };
   const isTried = flags.bool('dry-run');
   await (isTried ? list(plan) : writePlan(context, cluster, plan, list)).finally(() => {
-    const same = `${planned.length - plan.length} had the same value already`;
+    const same = `${planned.length - plan.length - leftOut.length} had the same value already`;
     io.stderr.write(`${keyCount(written)} ${isTried ? 'would be written' : 'written'}, ${same}\n`);
+    if (leftOut.length === 0) return;
+    const remedy = '--without-leases writes such keys, which then never expire';
+    io.stderr.write(`${keyCount(leftOut.length)} left out, whose lease has ended (${remedy})\n`);
   });
+}
+
+/** Compares keys with those in the cluster, and decides their leases. */
+export function planWrites({ flags }: CommandContext, cluster: Cluster, entries: readonly WantedKey[]) {
+  const { LeaseTimeToLive } = services['etcdserverpb.Lease'];
+  const store = {
+    read: (keys: readonly Uint8Array[]) => Promise.all(keys.map((key) => readKey(cluster, key))),
+    hasLease: async (id: bigint) => (await cluster.read(LeaseTimeToLive, { id, keys: false })).grantedTtl > 0,
+  };
+  return planImport(store, entries, flags.bool('without-leases'));
 }

@@ -21,6 +21,7 @@ export const keysCommands = (loadCounters?: () => Promise<UsageCounters>): reado
       intFlag('limit', 0, 'Show only this many of the latest changes'),
       boolFlag('diff', 'Show how each value differs from the one before'),
       intFlag('restore', 0, 'Write the value that the key had at this revision'),
+      boolFlag('without-leases', 'With --restore: also if the lease has ended, as a key without a lease'),
     ],
     completes: ['keys'],
     formats: ['fields', 'json', 'simple', 'yaml'],
@@ -44,6 +45,7 @@ export const keysCommands = (loadCounters?: () => Promise<UsageCounters>): reado
     ].join('\n'),
     flags: [
       boolFlag('dry-run', 'Show the keys that would be written, and write nothing'),
+      boolFlag('without-leases', 'Also write keys whose lease has ended, as keys without a lease'),
       stringFlag('encoding', '', 'How the file writes keys and values, unless it says so itself: text or base64'),
     ],
     formats: ['simple'],

@@ -46,9 +46,7 @@ async function printRange(context: CommandContext, response: RangeResponse, valu
   const values = () => response.kvs.map(({ value }) => value);
   const out = new TextWriter();
   if (exported !== undefined) {
-    const { droppedLeasesWarning, fileStart, hasLease, linesOf } = await import('@quorate/browsing/internal');
-    const dropped = exported === 'csv' ? response.kvs.filter(hasLease).length : 0;
-    if (dropped > 0) io.stderr.write(`Warning: ${droppedLeasesWarning(dropped)}\n`);
+    const { fileStart, linesOf } = await import('@quorate/browsing/internal');
     out.put(fileStart(exported));
     for (const pair of response.kvs) out.put(() => linesOf([pair], exported));
   } else if (valueOnly && format === 'yaml') {

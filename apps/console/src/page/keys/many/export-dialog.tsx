@@ -26,22 +26,19 @@ interface ExportDialogProps {
 export function ExportDialog({ ranges, revision, onClose }: ExportDialogProps) {
   const { value: overview, error } = useOverview(ranges, revision);
   const [format, setFormat] = useState<ExchangeFormat>('json');
-  const [warning, setWarning] = useState<string>();
   const job = useJob();
   const save = async (event: Event) => {
     event.preventDefault();
     if (overview === undefined) return;
     await job.start(async (signal, report) => {
-      const { droppedLeasesWarning, fileStart, hasLease, linesOf } = await import('@quorate/browsing/internal');
+      const { fileStart, linesOf } = await import('@quorate/browsing/internal');
       const parts = [new Blob([fileStart(format)])];
-      let [done, leased] = [0, 0];
+      let done = 0;
       for await (const { keyValues } of readPages(ranges, overview.revision, signal)) {
         parts.push(new Blob([linesOf(keyValues, format)]));
         done += keyValues.length;
-        leased += keyValues.filter(hasLease).length;
         report(done);
       }
-      if (format === 'csv' && leased > 0) setWarning(droppedLeasesWarning(leased));
       saveFile(
         new Blob(parts, { type: formats[format].type }),
         `keys-${overview.revision}.${format === 'json' ? 'jsonl' : 'csv'}`,
@@ -74,11 +71,6 @@ export function ExportDialog({ ranges, revision, onClose }: ExportDialogProps) {
         )}
         <JobProgress job={job} verb="Exported" total={overview?.count} />
         {job.state === 'stopped' && <p>No file was saved.</p>}
-        {warning !== undefined && (
-          <p class="finding warning" role="status">
-            {warning}
-          </p>
-        )}
         <DialogActions
           onClose={onClose}
           action={`Export ${plural(overview?.count ?? 0, 'key')}`}

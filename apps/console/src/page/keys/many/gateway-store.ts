@@ -1,5 +1,5 @@
 import type { TxnRequest } from '@quorate/protocol';
-import type { KeyStore } from '@quorate/protocol/internal/writing';
+import type { KeyStore, LeaseSource } from '@quorate/protocol/internal/writing';
 import { toBase64 } from '../../gateway/bytes.ts';
 import { call } from '../../gateway/call.ts';
 import { type HeaderJson, type KeyValue, type KeyValueJson, keyValueOf } from '../../gateway/key-value.ts';
@@ -11,8 +11,12 @@ interface TxnJson {
 }
 
 /** The cluster as the writer needs it, for transactions that are not nested. */
-export function gatewayStore(signal?: AbortSignal): KeyStore<KeyValue> {
+export function gatewayStore(signal?: AbortSignal): KeyStore<KeyValue> & LeaseSource {
   return {
+    async hasLease(id) {
+      const { grantedTTL = '0' } = await call<{ grantedTTL?: string }>('lease/timetolive', { ID: `${id}` }, { signal });
+      return Number(grantedTTL) > 0;
+    },
     async read(keys) {
       const success = keys.map((key) => ({ request_range: { key: toBase64(key) } }));
       const { responses = [] } = await call<TxnJson>('kv/txn', { success }, { signal });

@@ -10,7 +10,7 @@ const batchLimits = { keysMax: 100, bytesMax: 512 * 1024 };
 export const inBatches = (entries: readonly FileEntry[]) => batchesOf([entries], batchLimits);
 
 /**
- * Writes entries, provided that their keys are as in the preview. Keys keep their leases. Rejects with an `Error` that
+ * Writes entries, provided that their keys are as in the preview. Rejects with an `Error` that
  * says where it has ended, unless all were written or the signal has fired between two transactions.
  *
  * @param preview for each entry in their order; `undefined` for those that are left out
@@ -27,7 +27,7 @@ export async function writeEntries(
     for await (const part of entries) {
       const writes = part.flatMap(({ key, value }) => {
         const seen = preview[index++];
-        return seen === undefined ? [] : [{ key, value, modRevision: seen.modRevision }];
+        return seen === undefined ? [] : [{ key, value, lease: seen.lease, modRevision: seen.modRevision }];
       });
       for (const batch of batchesOf([writes], batchLimits)) yield [batch];
     }

@@ -42,7 +42,7 @@ export function WriteStep({ entries, onClose, onChange }: WriteStepProps) {
   const writing = useJob();
   useEffect(() => {
     void planning.start(async (signal, report) => {
-      const { leaseWarnings, planImport } = await import('@quorate/browsing/internal');
+      const { planImport } = await import('@quorate/browsing/internal');
       const { inBatches } = await import('./write-entries.ts');
       const [preview, lines]: [Comparison[], string[]] = [[], []];
       const counts = { added: 0, replaced: 0, equal: 0 };
@@ -55,22 +55,27 @@ export function WriteStep({ entries, onClose, onChange }: WriteStepProps) {
           if (refusal !== undefined) throw new Error(refusal);
           for (const { key, value: _, ...comparison } of await planImport(gatewayStore(signal), batch)) {
             const kind = comparison.isSame ? 'equal' : comparison.modRevision > 0 ? 'replaced' : 'added';
-            counts[kind]++;
             preview.push(comparison);
+            if (comparison.isLeftOut) continue;
+            counts[kind]++;
             if (lines.length < shownMax) lines.push(`${marks[kind]} ${keyText(key)}`);
           }
           setPlan({ ...nothing, ...counts, lines });
           report(preview.length);
         }
       }
-      setPlan({ ...counts, lines, preview, warnings: leaseWarnings(preview) });
+      const leftOut = preview.filter(({ isLeftOut }) => isLeftOut).length;
+      const warnings = leftOut > 0 ? [`Left out: ${plural(leftOut, 'key')} whose lease has ended.`] : [];
+      setPlan({ ...counts, lines, preview, warnings });
     });
   }, []);
   const { added, replaced, equal, lines, preview, warnings } = plan;
   const total = added + (replaces ? replaced : 0);
   const write = async (event: Event) => {
     event.preventDefault();
-    const wanted = preview.map((seen) => (!seen.isSame && (replaces || seen.modRevision === 0) ? seen : undefined));
+    const wanted = preview.map((seen) =>
+      !seen.isSame && !seen.isLeftOut && (replaces || seen.modRevision === 0) ? seen : undefined,
+    );
     await writing.start(async (signal, report) => {
       const { writeEntries } = await import('./write-entries.ts');
       await writeEntries(entries(signal), wanted, signal, report);
