@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import { Database } from '@quorate/bbolt';
 import { SimulatedDisk } from '@quorate/simulated-ports';
@@ -12,9 +12,14 @@ import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { compressionNow } from './testdata/small-cluster.ts';
 import { contentOf, keyFile, type StoredBackup } from './testdata/stored-formats/stored-backup.ts';
 
-const read = (name: string) => readFileSync(new URL(`testdata/stored-formats/${name}`, import.meta.url));
+const folder = new URL('testdata/stored-formats/', import.meta.url);
+const read = (name: string) => readFileSync(new URL(name, folder));
 
-const recordings = ['1', '2', '3', '3-890d8e86'].flatMap((recording) => [
+/** Every file but the scripts belongs to a recording. One that is incomplete or misnamed fails for its missing files. */
+const names = readdirSync(folder)
+  .filter((file) => !file.endsWith('.ts'))
+  .map((file) => file.replace(/(\.json|-plain\.br|-encrypted\.br)$/, ''));
+const recordings = [...new Set(names)].flatMap((recording) => [
   { recording, name: 'plain', key: undefined },
   { recording, name: 'encrypted', key: EncryptionKey.parse(keyFile) },
 ]);
@@ -93,8 +98,8 @@ describe.for(recordings)('a recorded backup of format $recording, $name', ({ rec
 
   it('is not restored by default once a note calls its writer suspect', async () => {
     const { target, restore } = await recorded();
-    const [folder, segment = ''] = target.named('/segments/')[0]?.split('/segments/') ?? [];
-    target.objects.set(`${folder}/notes/suspect-${segment.slice(-8, -5)}`, new Uint8Array(0));
+    const [timeline, segment = ''] = target.named('/segments/')[0]?.split('/segments/') ?? [];
+    target.objects.set(`${timeline}/notes/suspect-${segment.slice(-8, -5)}`, new Uint8Array(0));
     await expect(restore({})).rejects.toThrow('some values may be wrong');
   });
 });

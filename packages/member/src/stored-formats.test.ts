@@ -7,10 +7,12 @@ import type { StoredCluster } from './testdata/stored-formats/stored-cluster.ts'
 import { TestCluster, type TestMember } from './testdata/test-cluster.ts';
 
 const folder = join(import.meta.dirname, 'testdata/stored-formats');
+/** Every file but the scripts belongs to a recording. One that is incomplete or misnamed fails for its missing files. */
+const names = readdirSync(folder)
+  .filter((file) => !file.endsWith('.ts'))
+  .map((file) => file.replace(/(\.json|-m[1-3]\.br)$/, ''));
 /** Named after the format, and after the commit too if that is not the format's first. */
-const formats = readdirSync(folder)
-  .filter((name) => name.endsWith('.json'))
-  .map((name) => name.replace('.json', ''));
+const formats = [...new Set(names)];
 
 /** Everything that a member has stored, in the form of the recorded file. */
 async function storedBy(
