@@ -6,6 +6,12 @@ import type { FileCalls, Finish } from './file-calls.ts';
 const sharedBytes = 4 * 1024 * 1024;
 
 /**
+ * A write that does not fit is cut at a multiple of this in its file, because the process may die before the rest. etcd
+ * recognizes a torn record only by a whole sector of zeros.
+ */
+const blockBytes = 4096;
+
+/**
  * Makes each call that it is sent, and responds with the result, or with the error in an array. It sleeps on the number
  * of calls, which is cheaper than an event loop. A call is in `lone` if that has its number, and otherwise on the port.
  */
@@ -106,10 +112,12 @@ export class FileThread implements FileCalls {
   writev(descriptor: number, sources: Uint8Array[], at: number, finish: Finish<number>): void {
     const from = this.#usedBytes;
     if (from > sharedBytes / 2) return void this.#waiting.push(() => this.writev(descriptor, sources, at, finish));
+    const end = sharedBytes - ((at + sharedBytes - from) % blockBytes);
     for (const source of sources) {
       // `set` would copy byte by byte into shared memory, unless both sides are aligned alike.
       this.#usedBytes += Buffer.prototype.copy.call(source, this.#memory.shared, this.#usedBytes);
     }
+    this.#usedBytes = Math.min(this.#usedBytes, end);
     this.#send(['write', descriptor, from, this.#usedBytes - from, at], finish);
   }
 

@@ -97,7 +97,7 @@ export class RecordReader {
   }
 
   /**
-   * Whether a crash can have left the frame at which `take` stopped with this outcome. A crash loses the end of the
+   * Whether a power cut can have left the frame at which `take` stopped with this outcome. It loses the end of the
    * file or whole sectors, which are then zeros from the frame on. It never leaves other bytes than were written.
    */
   isTorn(outcome: ReadOutcome): boolean {
@@ -106,18 +106,40 @@ export class RecordReader {
     if (outcome === 'end') return this.#hasLostSector(start, start + 1);
     if (start + frameBytes > bytes.length) return true;
     // A length never crosses a sector boundary, so it is either zero or right.
-    const high = readUint32(bytes, start + 4);
-    const isAligned = ((readUint32(bytes, start) + (high >>> 24)) & 7) === 0;
-    if ((high & 0x00ffffff) !== 0 || !isFlagRight(high >>> 24) || !isAligned) return false;
+    if (!isLengthValid(bytes, start)) return false;
     const record = start + frameBytes;
-    const isRecord = bytes[record] === 0x08 && (bytes[record + 2] ?? 0x10) === 0x10;
-    if (!isRecord && !this.#hasLostSector(record, record + 1)) return false;
+    if (!beginsRecord(bytes, record) && !this.#hasLostSector(record, record + 1)) return false;
     if (outcome === 'cut-short') return true;
     // Zeros in the data do not explain a malformed header.
     return this.#hasLostSector(
       start,
       outcome === 'record' ? this.#next : Math.min(this.#next, record + headerBytesMax),
     );
+  }
+
+  /**
+   * The part of the file in which the frame at which `take` stopped must lack something, if missing bytes are to explain
+   * this outcome: its length, else the beginning of its record, else the record's header, else its data.
+   */
+  faultyPart(outcome: ReadOutcome): { readonly start: number; readonly end: number } {
+    const { bytes, offset } = this;
+    const start = offset - this.#windowOffset;
+    const record = offset + frameBytes;
+    if (outcome === 'end' || !isLengthValid(bytes, start)) return { start: offset, end: record };
+    if (!beginsRecord(bytes, start + frameBytes)) return { start: record, end: record + 3 };
+    const end = record + readUint32(bytes, start);
+    return { start: record, end: outcome === 'record' ? end : Math.min(end, record + headerBytesMax) };
+  }
+
+  /** Whether the window has the sector with this position of the file, and only zeros from there to the sector's end. */
+  isZeroToSectorEnd(offset: number): boolean {
+    const at = offset - this.#windowOffset;
+    return at < this.bytes.length && this.#hasLostSector(at, at + 1);
+  }
+
+  /** Position in the file of a byte of the window. */
+  offsetOf(at: number): number {
+    return this.#windowOffset + at;
   }
 
   /** Whether a crash can have lost the byte at this position of the window, which belongs to the current record. */
@@ -179,7 +201,7 @@ export class RecordReader {
     return false;
   }
 
-  /** Tries to read the record at `offset` by its own fields, ignoring the length before it. */
+  /** Tries to read the record at `offset` by its own fields, if they contradict the length before it. */
   async takeDespiteLength(offset: number): Promise<boolean> {
     const left = this.#fileBytes - offset;
     if (left < frameBytes + alignmentBytes) return false;
@@ -188,6 +210,7 @@ export class RecordReader {
     const dataBytes = this.#dataBytesSaid(frameBytes);
     // A file may end within the padding, and then the record is torn although its data are complete.
     if (dataBytes === undefined || this.#position + dataBytes > left - (left % alignmentBytes)) return false;
+    if (this.#position + dataBytes === frameBytes + readUint32(this.bytes, 0)) return false;
     if (this.#position + dataBytes > this.bytes.length) {
       this.#wanted = this.#position + dataBytes;
       await this.fill();
@@ -255,6 +278,16 @@ export class RecordReader {
     }
     return false;
   }
+}
+
+function isLengthValid(bytes: Uint8Array, start: number): boolean {
+  const high = readUint32(bytes, start + 4);
+  const isAligned = ((readUint32(bytes, start) + (high >>> 24)) & 7) === 0;
+  return (high & 0x00ffffff) === 0 && isFlagRight(high >>> 24) && isAligned;
+}
+
+function beginsRecord(bytes: Uint8Array, start: number): boolean {
+  return bytes[start] === 0x08 && (bytes[start + 2] ?? 0x10) === 0x10;
 }
 
 /** Whether the top byte of a length is valid: zero, or 0x80 plus one to seven bytes of padding. */

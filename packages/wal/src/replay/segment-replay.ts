@@ -6,6 +6,7 @@ import { frameBytes, RecordType, WriteMark } from '../record/record-type.ts';
 import type { LogFiles, SegmentPath } from '../segment/segment-list.ts';
 import type { Provenance, SyncedEnd } from '../segment/synced-end.ts';
 import { corrupt, WalError } from '../wal-error.ts';
+import { LastWrite } from './last-write.ts';
 import { findLaterWrite, type Gap } from './later-write.ts';
 
 /**
@@ -46,7 +47,7 @@ export async function replaySegments(
     visit(reader);
   };
   for (const [at, segment] of segments.entries()) {
-    const position = { crc, isLast: at === segments.length - 1, provenance, memory };
+    const position = { crc, isLast: at === segments.length - 1, provenance, synced, memory };
     end = await replaySegment(disk, segment, position, visitAll);
     crc = end.crc;
   }
@@ -91,13 +92,14 @@ interface Position {
   readonly crc: number | undefined;
   readonly isLast: boolean;
   readonly provenance: Provenance;
+  readonly synced: SyncedEnd | undefined;
   readonly memory: Uint8Array<ArrayBuffer> | undefined;
 }
 
 async function replaySegment(
   disk: Disk,
   segment: SegmentPath,
-  { crc: crcBefore, isLast, provenance, memory }: Position,
+  { crc: crcBefore, isLast, provenance, synced, memory }: Position,
   visit: RecordVisitor,
 ): Promise<LogEnd> {
   const file = await disk.open(segment.path, 'read');
@@ -105,11 +107,13 @@ async function replaySegment(
     const fileBytes = await file.size();
     const reader = new RecordReader(file, fileBytes, memory);
     const chain = new Chain(crcBefore);
+    const lastWrite = new LastWrite(segment.sequence, synced);
     let lastEntryOffset = 0;
     let rereadOffset: number | undefined;
     for (;;) {
       const outcome = reader.take();
       const { offset } = reader;
+      if (outcome === 'record') lastWrite.add(reader);
       if (outcome === 'more') {
         await reader.fill();
       } else if (outcome === 'record' && chain.fits(reader)) {
@@ -124,7 +128,9 @@ async function replaySegment(
           fileBytes,
           memory ?? new Uint8Array(Math.min(walWindowBytes.max, fileBytes)),
         );
-        const isTorn = reader.isTorn(outcome) && !(outcome === 'record' && chain.isOneBitOff(reader));
+        // This comes first, because `ahead` may read into the same memory.
+        const isFlipped = outcome === 'record' && chain.isOneBitOff(reader, lastWrite);
+        const isTorn = !isFlipped && (reader.isTorn(outcome) || (await lastWrite.endsWithin(reader, outcome, ahead)));
         if (outcome === 'end' && isTorn && (await ahead.isZeroFrom(offset))) return chain.end(segment, offset, false);
         // A slow copy of a running member has zeros where it has passed the end, and then what was written meanwhile.
         const isHole = outcome === 'end' && isTorn;
@@ -231,17 +237,18 @@ export class Chain {
   }
 
   /**
-   * Whether the record would fit if one bit were different, other than in a sector that a crash can have lost. The
+   * Whether the record would fit if one bit were different, other than in a byte that a crash can have lost. The
    * checksum is linear, so the difference between the two checksums tells which bit.
    */
-  isOneBitOff(reader: RecordReader): boolean {
+  isOneBitOff(reader: RecordReader, lastWrite: LastWrite): boolean {
     const { bytes, dataStart, dataEnd } = reader;
     if (dataEnd - dataStart > flipSearchBytesMax) return false;
     const difference = crc32c(bytes, this.#crc, dataStart, dataEnd) ^ reader.crc;
     if ((difference & (difference - 1)) === 0) return true;
     for (let bit = 8 * dataEnd - 1, effect = 1; bit >= 8 * dataStart; bit--) {
       effect = (effect >>> 1) ^ (effect & 1 ? castagnoli : 0);
-      if (effect === difference) return !reader.isInLostSector(bit >> 3);
+      if (effect !== difference) continue;
+      return !reader.isInLostSector(bit >> 3) && !lastWrite.isCutAt(reader, reader.offsetOf(bit >> 3));
     }
     return false;
   }

@@ -78,7 +78,7 @@ export const repairMutants: readonly Mutant[] = [
     name: 'flipped-bit-passes-for-torn',
     bug: 'a flipped bit passes for a torn write if the value of the entry has a sector of zeros',
     known: earlier,
-    edits: [{ file: replay, find: 'chain.isOneBitOff(reader)', replace: 'false' }],
+    edits: [{ file: replay, find: 'chain.isOneBitOff(reader, lastWrite)', replace: 'false' }],
     scenario: recoveryDrill('flipped bit beside zeros', lostEntries),
   },
   {
@@ -88,7 +88,7 @@ export const repairMutants: readonly Mutant[] = [
     edits: [
       {
         file: replay,
-        find: 'const isTorn = reader.isTorn(outcome) &&',
+        find: 'const isTorn = !isFlipped &&',
         replace: "const isTorn = outcome === 'end' &&",
       },
     ],
