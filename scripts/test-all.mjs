@@ -6,6 +6,7 @@ import { ensureBuilt, ensureInstalled, start } from './workspace.mjs';
 
 /** What needs a program besides Node.js. Any of the names will do. */
 const programs = [
+  { names: ['cc'], purpose: 'kills at system calls' },
   { names: ['chromium', 'chromium-browser', 'google-chrome'], purpose: 'the web console in a browser' },
   { names: ['dnsmasq'], purpose: 'discovery through DNS' },
   { names: ['go'], purpose: 'the traces of the reference Raft, and the checks of certificates' },
