@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The control plane of Kubernetes keeps its promises while the members of its cluster are killed and frozen. Then an
 # object of each kind is read from the store and edited there, and a deleted namespace is recovered from a backup.
+# Last, one member and three are restored from a snapshot.
 # With the arguments `shadow RELEASE`, the control plane runs on that etcd instead, beside a shadow. With `events`,
 # 10,000 Events expire. With `split`, Events, Leases and Pods move to clusters of their own.
 # Takes its programs from PATH, or from conda-forge if there is micromamba. Says so when it cannot run.
@@ -30,5 +31,5 @@ if [ "${1:-}" = shadow ]; then
 elif [ "${1:-}" = events ] || [ "${1:-}" = split ]; then
   run "$1" "$work"
 else
-  for name in main objects lost-namespace; do run $name "$work"; done
+  for name in main objects lost-namespace restore; do run $name "$work"; done
 fi

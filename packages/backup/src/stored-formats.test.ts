@@ -38,7 +38,7 @@ describe.for(recordings)('a recorded backup of format $recording, $name', ({ rec
     clock.jumpWall(endMs - clock.wallMs());
     const restore = async (moment: PointQuery) => {
       const disk = new SimulatedDisk();
-      const options = { disk, target, key, compression: compressionNow, ...moment };
+      const options = { disk, target, key, compression: compressionNow, bumpRevision: 0, ...moment };
       const { revision, point, snapDirectory } = await restoreBackup(options);
       return { revision, point, content: contentOf(await Database.open({ disk, path: `${snapDirectory}/db` })) };
     };

@@ -6,6 +6,7 @@ export type { CommandContext } from './command-spec.ts';
 export { changeLines } from './commands/diff/change-lines.ts';
 export { fileFailure, snapshotFailure } from './commands/snapshot/file-failure.ts';
 export { newMemberOptions, resolvedMemberOptions } from './commands/snapshot/new-member-options.ts';
+export { restoreSummary } from './commands/snapshot/restore-summary.ts';
 export { commandFlags } from './connection/command-flags.ts';
 export { connectionSettings } from './connection/connection-settings.ts';
 export { explainError } from './connection/explain-error.ts';

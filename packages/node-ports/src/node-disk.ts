@@ -75,6 +75,17 @@ export class NodeDisk implements Disk {
   syncDirectory(path: string): Promise<void> {
     return inPool.syncDirectory(path);
   }
+
+  async copyAccess(path: string, { ownerOf, modeOf }: Parameters<NonNullable<Disk['copyAccess']>>[1]): Promise<void> {
+    const stat = (of: string) => attempt('look at', of, fs.promises.stat(of));
+    const [own, { uid, gid }] = [await stat(path), await stat(ownerOf)];
+    const mode = modeOf === undefined ? own.mode : (await stat(modeOf)).mode;
+    // The old files may have been made read-only, and a member must write to the new ones.
+    const wanted = (mode & 0o7777) | (own.mode & 0o700);
+    // A file system that maps all users to one, or has no owners, may refuse both.
+    if (wanted !== (own.mode & 0o7777)) await fs.promises.chmod(path, wanted).catch(() => {});
+    if (uid !== own.uid || gid !== own.gid) await fs.promises.lchown(path, uid, gid).catch(() => {});
+  }
 }
 
 async function attempt<T>(operation: string, path: string, work: Promise<T>): Promise<T> {

@@ -99,6 +99,8 @@ export interface Disk {
   /** Removes a directory if it is empty, and otherwise does nothing. Others may add to it at any time. */
   removeIfEmpty?(path: string): Promise<void>;
   syncDirectory(path: string): Promise<void>;
+  /** Gives a path the owner and group of `ownerOf`, as far as this process may, and the mode of `modeOf`. */
+  copyAccess?(path: string, from: { readonly ownerOf: string; readonly modeOf?: string | undefined }): Promise<void>;
   /** The same file system for a log. Without it, the log's calls wait in line with all others. */
   readonly urgent?: UrgentDisk | undefined;
 }

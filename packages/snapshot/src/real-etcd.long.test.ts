@@ -164,7 +164,12 @@ testBesideEtcd.each([
 
 testBesideEtcd('entries that our log appended are applied by etcd', async () => {
   const dataDirectory = join(scratch, 'appended.etcd');
-  const { walDirectory } = await restoreSnapshot({ ...restoreOptions, snapshotPath: savedPath, dataDirectory });
+  const { walDirectory } = await restoreSnapshot({
+    ...restoreOptions,
+    snapshotPath: savedPath,
+    dataDirectory,
+    bumpRevision: 0,
+  });
   const from = { index: 1, term: 1 };
   const { wal, hardState } = await Wal.open({ disk, directory: walDirectory, from, segmentBytes: 20_000 });
   for (let index = 2; index <= 301; index++) {

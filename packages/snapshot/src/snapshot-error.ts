@@ -9,7 +9,9 @@ export type SnapshotErrorCode =
   | 'incomplete'
   /** the directory to create already exists */
   | 'not-empty'
-  /** the initial cluster is invalid, or the options contradict each other; the text is etcdutl's */
+  /** a member is running on the directory to replace */
+  | 'in-use'
+  /** the initial cluster is invalid, or the options contradict each other or the snapshot */
   | 'invalid-option';
 
 /** All errors of this package, except those of the disk, the log and the database. */

@@ -47,8 +47,6 @@ eventually shop_runs 3
 scale_shop 4
 
 say 'two more control planes'
-member=$(on 1 etcdctl "${tls[@]}" member list | cut -d, -f1)
-on 1 etcdctl "${tls[@]}" member update "$member" --peer-urls=https://10.77.0.1:2380 >/dev/null
 join 2
 join 3
 eventually three_voters
@@ -57,12 +55,13 @@ scale_shop 3
 say 'a deleted namespace, restored on all three'
 lose_shop
 for n in 1 2 3; do stop_control_plane $n; done
+for n in 1 2 3; do on $n mv $manifest /etc/kubernetes/stopped; done
 for n in 1 2 3; do
-  on $n etcdutl snapshot restore snapshot.db --data-dir /var/lib/etcd-again --bump-revision 1000000000 --mark-compacted \
-    --name node$n --initial-advertise-peer-urls https://10.77.0.$n:2380 --initial-cluster-token again \
-    --initial-cluster node1=https://10.77.0.1:2380,node2=https://10.77.0.2:2380,node3=https://10.77.0.3:2380 >/dev/null 2>&1
-  edit_manifest $n 's|path: /var/lib/etcd\(-restore\)\?$|path: /var/lib/etcd-again|'
+  [ $n = 1 ] && data=/var/lib/etcd-restore || data=/var/lib/etcd
+  # It refuses until the kubelet has stopped the member.
+  eventually on $n quoratectl snapshot restore snapshot.db --member node$n --data-dir $data
 done
+for n in 1 2 3; do on $n mv /etc/kubernetes/stopped/etcd.yaml $manifest; done
 for n in 1 2 3; do eventually has_shop $n; done
 for n in 1 2 3; do start_control_plane $n; done
 eventually shop_runs 3

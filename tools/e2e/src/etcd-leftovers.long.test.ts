@@ -79,7 +79,14 @@ describe.runIf('path' in findRealEtcd('etcd', '3.5.16'))('what a bug of etcd has
     const file = join(member.folder, 'db');
     await copyFile(join(snapFolder(member), 'db'), file);
     await member.wipe();
-    const restore = ['snapshot', 'restore', file, '--skip-hash-check', `--data-dir=${member.dataDir}`];
+    const restore = [
+      'snapshot',
+      'restore',
+      file,
+      '--skip-hash-check',
+      '--bump-revision=0',
+      `--data-dir=${member.dataDir}`,
+    ];
     execFileSync(inRepository('bin/quoratectl'), restore, { stdio: 'pipe' });
     await startQuorate(member);
     await expectAllKeys(member);

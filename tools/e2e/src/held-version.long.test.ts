@@ -176,7 +176,7 @@ for (const release of ['3.5', '3.6'] as const) {
         expect(await etcdctl(members, '--user=app:password', 'get', 'ours0')).toBe('ours0\nvalue 0\n');
         expect(await etcdctl(members, root, 'alarm', 'list')).toBe('');
 
-        const restore = ['snapshot', 'restore', snapshot, ...restored.restoreFlags()];
+        const restore = ['snapshot', 'restore', snapshot, '--bump-revision=0', ...restored.restoreFlags()];
         execFileSync(inRepository('bin/quoratectl'), restore, { stdio: 'pipe' });
         restored.start([restored]);
         await restored.ready();

@@ -29,11 +29,12 @@ async function restored(
   members: readonly MemberProcess[],
   target: string,
   chosen: string[] = [],
-  flag = 'point',
+  flag: 'point' | 'revision' = 'point',
 ): Promise<string> {
+  const patterns = { point: /^Use --point (\S+) for the other members\.$/m, revision: /^Restored revision (\d+) /m };
   let printed: string | undefined;
   for (const member of members) {
-    const [, value] = new RegExp(`^Use --${flag} (\\S+) for the other members\\.$`, 'm').exec(printed ?? '') ?? [];
+    const [, value] = patterns[flag].exec(printed ?? '') ?? [];
     if (printed !== undefined && value === undefined) throw new Error(`no --${flag} in ${printed}`);
     const words = [`--from=${target}`, ...member.restoreFlags(members), ...(value ? [`--${flag}=${value}`] : chosen)];
     const { stdout } = await backup('restore', ...words);

@@ -1,6 +1,12 @@
 import { type RestoredBackup, restoreBackup, timeText } from '@quorate/backup';
 import { shortIdOf } from '@quorate/backup/internal';
-import { type CommandContext, fileFailure, ProgressBar, resolvedMemberOptions } from '@quorate/ctl/extend';
+import {
+  type CommandContext,
+  fileFailure,
+  ProgressBar,
+  resolvedMemberOptions,
+  restoreSummary,
+} from '@quorate/ctl/extend';
 import { NodeClock } from '@quorate/node-ports';
 import { AlarmType, hex16, type ResponseHeader } from '@quorate/protocol';
 import { backupPlace, chosenMoment, explained, onceStored, warnOfDamage, warnOfDoubts } from './backup-place.ts';
@@ -18,7 +24,6 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
   return explained(async () => {
     const moment = chosenMoment(context);
     const place = await backupPlace(context);
-    const bumpRevision = Number(flags.bigint('bump-revision'));
     const member = await resolvedMemberOptions(flags);
     using bar = new ProgressBar(io.stderr, 'restoring');
     const restore = () =>
@@ -27,9 +32,7 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
         target: interruptible(place.target, io),
         ...moment,
         ...member,
-        bumpRevision,
         clock: new NodeClock(),
-        markCompacted: bumpRevision > 0,
         onProgress: (done, total) => {
           stopIfInterrupted(io);
           bar.show(done, total);
@@ -55,12 +58,11 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
     const { revision, originalClusterId, dataDirectory, point, atMs, raise } = restored;
     io.stdout.write(`Restored revision ${revision} of cluster ${originalClusterId} to ${dataDirectory}\n`);
     io.stdout.write(`Recovery point ${point} of ${timeText(atMs)}: ${distanceOf(restored)}\n`);
+    for (const line of restoreSummary(restored, member)) io.stdout.write(`${line}\n`);
     if (restored.members.length === 1) return;
-    io.stdout.write(`Use --point ${point}+${raise} for the other members.\n`);
-    if (restored.isRevisionAmbiguous) return;
-    // Scripts read the second line.
-    io.stdout.write('Only if your script cannot pass that on, and users, roles and leases may differ:\n');
-    io.stdout.write(`Use --revision ${revision} for the other members.\n`);
+    io.stdout.write(
+      `Use --point ${point}${restored.revisions.awaitsRaise ? '' : `+${raise}`} for the other members.\n`,
+    );
   });
 }
 
@@ -117,7 +119,7 @@ function* warningsOf(restored: RestoredBackup): Generator<string> {
   if (!hasExactState) {
     yield 'the backups do not have the users, roles and leases of exactly this point, so they are from an earlier one';
   }
-  if (raise > 0 && revision + raise <= highestRevision) {
+  if (raise > 0 && !restored.revisions.awaitsRaise && revision + raise <= highestRevision) {
     yield `the target has revision ${highestRevision} already, and this member begins at ${revision + raise}. That is right ` +
       `if it joins members that were restored to this point. For a new cluster, use --point ${point}`;
   }

@@ -51,10 +51,8 @@ describe('as etcdutl', () => {
     'snapshot restore',
     'snapshot restore a b --data-dir $DIR-0',
     'snapshot restore --data-dir $DIR-nowhere /nowhere',
-    'snapshot restore --data-dir $DIR-1 $FILE --bump-revision 5',
-    'snapshot restore --data-dir $DIR-1 $FILE --mark-compacted',
     'snapshot restore --data-dir $DIR-1 $FILE --bump-revision x',
-    'snapshot restore --data-dir $DIR-1 $FILE --name other',
+    'snapshot restore --data-dir $DIR-1 $FILE --name other --initial-cluster default=http://localhost:2380',
     'snapshot restore --data-dir $DIR-1 $FILE --initial-cluster nope',
     'snapshot restore --data-dir $DIR-1 $FILE --initial-advertise-peer-urls http://127.0.0.1:1',
     'snapshot restore --data-dir $DIR-cut $CUT',
@@ -90,6 +88,11 @@ describe('as etcdutl', () => {
     const { stderr } = await run('ours', 'snapshot status $GARBAGE');
     expect(stderr).toMatch(/^Error: .+ is not a bbolt database: .+ no other meta page is good\n$/);
     expect(await readdir(folder)).not.toContain('ours-4');
+  });
+
+  it.each(['', ' --bump-revision 5', ' --mark-compacted'])('logs that it raises the revision%s', async (flags) => {
+    const result = await run('ours', `snapshot restore $FILE --data-dir $DIR-raised-${flags.slice(3, 4)}${flags}`);
+    expect(logged(result)[0]).toMatch(flags.endsWith('5') ? /^Raised .* 21 to 26\./ : /^Raised .* 21 to \d{10,13}\./);
   });
 
   it('rejects an existing directory', async () => {
@@ -130,7 +133,7 @@ describe('as etcdutl', () => {
   });
 
   it('defragments and migrates a directory, and back', async () => {
-    const restored = await run('ours', '--data-dir $DIR-3 snapshot restore $FILE');
+    const restored = await run('ours', '--data-dir $DIR-3 snapshot restore $FILE --bump-revision 0');
     expect(restored.code).toBe(0);
     expect(logged(restored)).toEqual([expect.stringMatching(/^added member\t\{"cluster-id": /), expect.any(String)]);
     expect((await run('ours', 'defrag --data-dir $DIR-3')).code).toBe(0);

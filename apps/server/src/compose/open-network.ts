@@ -33,7 +33,7 @@ import { remoteMembers } from './remote-members.ts';
 import { foundingText, remotePeers } from './remote-peers.ts';
 import { reportExposure } from './report-exposure.ts';
 import { reportQuorum } from './report-quorum.ts';
-import { reportRenaming, reportRestoredPeerUrl } from './report-renaming.ts';
+import { reportRenaming } from './report-renaming.ts';
 import { reportStart } from './report-start.ts';
 
 interface Surroundings {
@@ -170,7 +170,6 @@ function reportMember(config: ServerConfig, member: Member, transport: HttpPeerT
   const { membership } = member.state;
   const stored = membership.get(member.id);
   reportRenaming(stored, config, log.named('compose/report-renaming.ts'));
-  reportRestoredPeerUrl(stored, config.initialAdvertisePeerUrls, log.named('compose/report-renaming.ts'));
   log.named('compose/open-network.ts').info('starting local etcd server', {
     'local-member-id': hexId(member.id),
     'cluster-id': hexId(member.clusterId),

@@ -3,6 +3,7 @@ import { type Clock, type DiskFile, parentOf } from '@quorate/ports';
 import { AlarmMember, type AlarmType } from '@quorate/protocol';
 import { type Sharing, Turns } from '@quorate/sharing';
 import { type NewMemberOptions, type RestoredMember, restoreMember, writeDurably } from '@quorate/snapshot';
+import { commonRaise } from '@quorate/snapshot/internal';
 import { readEnd } from '../ancestry/own-timeline.ts';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, newestKnown, readCatalogsWith } from '../catalog/catalog.ts';
@@ -78,8 +79,8 @@ export interface RestoredBackup extends RestoredMember, Doubts {
    */
   readonly earlierPoints?: readonly { readonly point: string; readonly atMs: number | undefined }[];
   /**
-   * By how much the revision was raised: `bumpRevision`, or as many times that as it takes to exceed every revision in
-   * the target. `${point}+${raise}` gives the other members the same data, whatever the target has by then.
+   * By how much the revision was raised. With `bumpRevision`, it is as many times that as it takes to exceed every
+   * revision in the target, and the other members need `${point}+${raise}`. Otherwise `point` is enough.
    */
   readonly raise: number;
   /** The highest revision in the target. */
@@ -179,7 +180,8 @@ async function restoreFound(
     ? await format1Compaction(plan, reading, last.revision)
     : (compaction?.compactRevision ?? 0);
   // A raised revision is marked as compacted, so no history outlives the first start.
-  const compactRevision = raise > 0 || options.dropsHistory ? last.revision : spanMs === undefined ? compactedThen : 0;
+  const compactRevision =
+    raise !== 0 || options.dropsHistory ? last.revision : spanMs === undefined ? compactedThen : 0;
   const totalBytes = plan.changes.reduce((sum, { sizeBytes }) => sum + sizeBytes, plan.copy.sizeBytes);
   const outcome = Promise.withResolvers<Replayed>();
   const alarms: AlarmType[] = [];
@@ -198,9 +200,12 @@ async function restoreFound(
     const restoredFrom = JSON.stringify({ ...end?.summary?.restoredFrom, [timeline.clusterId]: null });
     await writeDurably(options.disk, folder, `${folder}/${restoredFromFile}`, Buffer.from(restoredFrom));
   };
-  const bump = raise === (options.bumpRevision ?? 0) ? {} : { bumpRevision: raise, markCompacted: raise > 0 };
   const fill = (file: DiskFile) => fillDatabase(plan.copy, reading, file, (bytes) => onProgress(bytes, totalBytes));
-  const restored = await restoreMember({ ...options, ...bump }, { name: target.url, fill, complete });
+  const bump = raise === undefined ? {} : { bumpRevision: raise };
+  const restored = await restoreMember(
+    { nowMs: Date.now(), ...options, ...bump },
+    { name: target.url, highestRevision, fill, complete },
+  );
   const { states, removedBytes: _, ...content } = await outcome.promise;
   const position = laterOf(states.at(-1) ?? found.first, compaction ?? found.first);
   const shortId = found.writer ?? shortIdOf(timeline);
@@ -213,7 +218,7 @@ async function restoreFound(
     hasLaterState: !options.isTemporary && (await hasLaterState(found, reader)),
     hasRivals: !options.isTemporary && (await hasRivals(found, catalogs, reading)),
     isRevisionAmbiguous: restored.members.length > 1 && (await isRevisionAmbiguous(wanted, catalogs, reading, options)),
-    raise,
+    raise: raise ?? restored.revisions.to - (last.revision > 1 ? restored.revisions.from : 0),
     highestRevision,
     history: timeline,
     revision: wanted.revision,
@@ -230,9 +235,15 @@ async function restoreFound(
   };
 }
 
-/** Whole multiples, and half of one to spare: the old cluster may go on writing while the members are restored. */
-function raiseOf({ point, bumpRevision = 0 }: RestoreBackupOptions, revision: number, highestRevision: number): number {
+/**
+ * Undefined for the default. `bumpRevision` is taken in whole multiples, with half of one to spare: the old cluster may
+ * go on writing while the members are restored.
+ */
+function raiseOf(options: RestoreBackupOptions, revision: number, highestRevision: number): number | undefined {
+  const { point, bumpRevision, isTemporary } = options;
   const { raise } = point === undefined ? {} : parsePointId(point);
+  if (bumpRevision === undefined)
+    return raise === commonRaise(revision) ? undefined : (raise ?? (isTemporary ? 0 : undefined));
   if (raise !== undefined || bumpRevision <= 0) return raise ?? bumpRevision;
   return bumpRevision * (Math.floor((highestRevision - revision) / bumpRevision + 0.5) + 1);
 }

@@ -112,12 +112,11 @@ export class LoggedCluster implements AppliedLog {
     return lines;
   }
 
-  /** Restores a recovery point, and starts a cluster with the same id from it. */
+  /** Restores a recovery point, and starts a cluster with the same id from it, by default at the same revision. */
   async restore(options: Partial<RestoreBackupOptions> = {}) {
     const { target, clock } = this;
     const { disk = new SimulatedDisk() } = options;
-    const markCompacted = (options.bumpRevision ?? 0) > 0;
-    const restored = await restoreBackup({ disk, target, compression: compressionNow, markCompacted, ...options });
+    const restored = await restoreBackup({ disk, target, compression: compressionNow, bumpRevision: 0, ...options });
     const database = await settled(clock, Database.open({ disk, path: `${restored.snapDirectory}/db` }));
     const sizeBytes = database.sizeBytes();
     const cluster = await LoggedCluster.create({ beside: this, database });

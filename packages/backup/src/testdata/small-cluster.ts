@@ -76,7 +76,7 @@ export async function restored(cluster: SmallCluster, query: PointQuery, key?: E
   const { disk, target } = cluster;
   const dataDirectory = `/restored-${disk.operationCount}`;
   const { revision } = await restoreBackup({
-    disk, target, key, dataDirectory, compression: compressionNow,
+    disk, target, key, dataDirectory, compression: compressionNow, bumpRevision: 0,
     ...query,
   });
   const database = await Database.open({ disk, path: `${dataDirectory}/member/snap/db` });

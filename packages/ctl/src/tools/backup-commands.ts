@@ -26,11 +26,10 @@ const keyFlags = [
   stringFlag('namespace', '', 'Only the objects of this Kubernetes namespace, and the namespace itself'),
 ];
 
-/** How much the revision rises by default, so that clients notice that what they know is outdated. */
-const bumpRevisionDefault = 1_000_000_000;
 /** Flags of `snapshot restore` that describe the new member. */
 const memberFlags = new Set([
-  ...['data-dir', 'initial-advertise-peer-urls', 'initial-cluster', 'initial-cluster-token', 'name', 'wal-dir'],
+  ...['bump-revision', 'data-dir', 'initial-advertise-peer-urls', 'initial-cluster', 'initial-cluster-token'],
+  ...['member', 'name', 'wal-dir'],
 ]);
 
 /** `backup`: everything around the backups that members write with `--backup-to`. */
@@ -55,11 +54,7 @@ export function backupCommand(works: BackupWorks): CommandSpec {
       {
         name: 'restore',
         short: 'Creates a data directory from a recovery point',
-        flags: [
-          ...pointFlags,
-          ...(snapshotRestoreCommand.flags ?? []).filter(({ name }) => memberFlags.has(name)),
-          uintFlag('bump-revision', bumpRevisionDefault, 'How much to increase the revision, so that watchers notice'),
-        ],
+        flags: [...pointFlags, ...(snapshotRestoreCommand.flags ?? []).filter(({ name }) => memberFlags.has(name))],
         load: works.restore,
       },
       {

@@ -197,7 +197,6 @@ export const ofQuorum = {
     advice: 'Correct its --initial-advertise-peer-urls, or run `member update`.',
     cases: {
       update: 'If those are right, correct its --initial-advertise-peer-urls. Otherwise update the member.',
-      restored: 'Before you add a member, run `etcdctl member update {id} --peer-urls={urls}`.',
       'no-leader':
         'If those are right, correct its --initial-advertise-peer-urls. If the addresses have changed, restart every member once with --update-peer-urls, and all new URLs in --initial-cluster.',
     },

@@ -6,6 +6,7 @@ import { membersTimeoutMs, viewOf } from '../boot/join/bootstrap.ts';
 import { hashesRanges } from '../replica/version/entry-support.ts';
 import { damageIn } from '../state/database-damage.ts';
 import { PeerUrlUpdate } from '../tasks/before-serving/peer-url-update.ts';
+import { storeAdvertisedPeerUrls } from '../tasks/before-serving/restored-peer-url.ts';
 import { SameOrigin } from '../tasks/before-serving/same-origin.ts';
 import { SecondCluster } from '../tasks/before-serving/second-cluster.ts';
 import { autoCompactor } from '../tasks/compaction/auto-compaction.ts';
@@ -136,6 +137,7 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
   network.servePeers(member, backups);
 
   const ready = mayServe(member, second, urlUpdate, origin)
+    .then((may) => may && storeAdvertisedPeerUrls(member, settings.peerUrls, logger).then(() => true))
     .catch(fail)
     // A member that has ended or was stopped while waiting never serves clients.
     .then((may) => (may && lifecycle.advance('serving') ? network.serveClients(member) : new Promise<void>(() => {})));

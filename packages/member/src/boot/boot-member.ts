@@ -11,6 +11,7 @@ import { successorOfFounder, successorOfRemoved } from './join/bootstrap.ts';
 import type { InitialCluster, Joiner, MemberBootstrap } from './join/joiner.ts';
 import { Rejoin } from './join/rejoin.ts';
 import { setAside } from './join/set-aside.ts';
+import { requireFinishedRestore } from './matching-files.ts';
 import { openFiles } from './open-files.ts';
 import { type BootedMember, type Outcome, openState } from './open-state.ts';
 import { RecoveryState } from './recovery-state.ts';
@@ -148,6 +149,7 @@ class Boot {
     const options = this.#options;
     const { layout } = this.#directory;
     await this.close();
+    await requireFinishedRestore(options.disk, layout);
     if (!(await hasWal(options.disk, layout.walDirectory))) return inspectWithoutLog(options, layout);
     if (this.#initial) this.#joiner.onFounding(false);
     try {

@@ -69,7 +69,9 @@ it('a restored database is refused if it was copied into the directory of anothe
   options.walDirectory = '/restored/member/wal';
   await disk.remove('/restored/member/restored');
   await disk.rename('/other/member/snap/db', '/restored/member/snap/db');
-  await expect(machine.start()).rejects.toThrow('at revision 102, but the log begins with a restore of revision 2');
+  await expect(machine.start()).rejects.toThrow(
+    'at revision 102, but the log begins with a restore of revision 1000000002',
+  );
 });
 
 it('the log of another cluster is refused', async () => {

@@ -1,12 +1,19 @@
 import type { Disk } from '@quorate/ports';
 import { ConfChange, ConfState, EntryType, foundingTerm } from '@quorate/protocol';
 import { clusterIdFromMemberIds } from '@quorate/snapshot';
-import { consumeRestoreMarker, revisionOfFingerprint } from '@quorate/snapshot/internal';
+import { consumeRestoreMarker, revisionOfFingerprint, unfinishedRestorePath } from '@quorate/snapshot/internal';
 import { FatalMemberError } from '../state/member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { BootedLog } from './boot-log.ts';
 import type { DataLayout } from './data-layout.ts';
 import { readPosition } from './repair/fetch-database.ts';
+
+/** A restore that was interrupted while it exchanged the directories may have left old files, new ones or none. */
+export async function requireFinishedRestore(disk: Disk, { dataDirectory }: DataLayout): Promise<void> {
+  const path = unfinishedRestorePath(dataDirectory);
+  if (!(await disk.kind(path))) return;
+  throw new FatalMemberError(`a restore into ${dataDirectory} has not finished (${path} exists): run it again`);
+}
 
 /**
  * At the first start after a restore, requires the log that the restore wrote. Nothing else tells it from the log of

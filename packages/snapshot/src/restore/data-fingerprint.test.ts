@@ -38,7 +38,14 @@ async function restored(changes: Change[] = [], options: Partial<RestoreOptions>
     await transaction.commit();
   }
   await database.close();
-  await restoreSnapshot({ disk, snapshotPath: '/d/db', skipHashCheck: true, dataDirectory: '/data', ...options });
+  await restoreSnapshot({
+    disk,
+    snapshotPath: '/d/db',
+    skipHashCheck: true,
+    dataDirectory: '/data',
+    bumpRevision: 0,
+    ...options,
+  });
   const { metadata } = await readWal({ disk, directory: '/data/member/wal', from: { index: 0, term: 0 } });
   return decodeLogIdentity(metadata).fingerprint;
 }

@@ -1,30 +1,38 @@
-import { Database, type WriteTransaction } from '@quorate/bbolt';
+import { Database, type ReadTransaction, type WriteTransaction } from '@quorate/bbolt';
 import { parentOf } from '@quorate/ports';
-import { ConfState, hexId, mainOf, revisionKey } from '@quorate/protocol';
-import { readCompactMarks, restoredRevisionMax, scheduledCompactionKey } from '@quorate/protocol/internal';
+import { ConfState, hexId } from '@quorate/protocol';
+import type { ClusterMember } from '../cluster/cluster-member.ts';
 import { encodeConfState } from '../cluster/conf-state-json.ts';
 import { encodeMember } from '../cluster/member-json.ts';
 import { writeAside } from '../database/files.ts';
 import { SnapshotError } from '../snapshot-error.ts';
-import { dataFingerprint } from './data-fingerprint.ts';
-import type { DatabaseOrigin, RestorePlan } from './restore-options.ts';
+import { dataFingerprint, raiseSuffix } from './data-fingerprint.ts';
+import { derivedCluster, describedCluster, type NewCluster, withNewIds } from './new-cluster.ts';
+import type { OldMember } from './old-member.ts';
+import type { DatabaseOrigin, NewMemberOptions } from './restore-options.ts';
+import { type RestoredRevision, raiseRevision } from './restored-revision.ts';
+import { readStoredMembers } from './stored-members.ts';
 
 const text = (words: string): Uint8Array => new TextEncoder().encode(words);
 
-export interface RestoredDatabase {
+export interface RestoredDatabase extends NewCluster {
   /** Of its last commit. */
   readonly transactionId: number;
   /** Undefined for a temporary database. */
   readonly fingerprint: string | undefined;
+  readonly revisions: RestoredRevision;
+  /** The snapshot's members that the new cluster lacks. */
+  readonly leftOut: readonly ClusterMember[];
 }
 
-/** Writes the database and sets the new cluster's members, log position and, if requested, revision. */
+/** Writes the database and sets the new cluster's revision, members and log position. */
 export async function restoreDatabase(
-  plan: RestorePlan,
+  options: NewMemberOptions,
   origin: DatabaseOrigin,
   path: string,
+  old: OldMember | undefined,
 ): Promise<RestoredDatabase> {
-  const { disk } = plan;
+  const { disk } = options;
   await writeAside(disk, path, `${path}.part`, parentOf(path), (file) => origin.fill(file));
   // Commits are synced, although nobody uses the file yet: many unwritten pages would hold up every log on the disk.
   const database = await Database.open({ disk, path });
@@ -34,24 +42,55 @@ export async function restoreDatabase(
     if (database.openReport.created) {
       throw new SnapshotError('corrupt', `${origin.name} is not a bbolt database: take another snapshot`);
     }
+    const stored = inRead(database, readStoredMembers);
+    const described = describedCluster(options);
+    const chosen = described ?? derivedCluster(options, origin.name, stored, old);
     await origin.complete?.(database);
-    using transaction = database.beginWrite();
-    replaceMembership(transaction, plan);
-    setLogPosition(transaction, plan);
-    checkRevision(transaction, plan, origin);
-    if (plan.bumpRevision > 0) bumpRevision(transaction, plan.bumpRevision);
-    await transaction.commit();
-    using result = database.beginRead();
-    // Asking the disk lets the event loop turn, and a restore has no clock to do that with.
-    const fingerprint = plan.isTemporary ? undefined : await dataFingerprint(result, () => disk.kind(path));
+    const isAlone = chosen.members.length === 1;
+    const highestRevision = Math.max(origin.highestRevision ?? 0, old?.revision ?? 0);
+    const facts = { name: origin.name, isAlone, highestRevision };
+    const revisions = await inWrite(database, (transaction) => raiseRevision(transaction, options, facts));
+    const fingerprint = options.isTemporary ? undefined : await fingerprintOf(database, options, path, revisions);
+    const cluster = described ?? withNewIds(chosen, options, stored, fingerprint);
+    await inWrite(database, (transaction) => {
+      replaceMembership(transaction, cluster);
+      setLogPosition(transaction, cluster);
+    });
     await database.freed();
-    return { transactionId: result.transactionId, fingerprint };
+    const isKept = ({ name }: ClusterMember) => cluster.members.some((member) => member.name === name);
+    const leftOut = [...stored.voters, ...stored.others].filter((member) => !isKept(member));
+    const transactionId = inRead(database, (transaction) => transaction.transactionId);
+    return { ...cluster, transactionId, fingerprint, revisions, leftOut };
   } finally {
     await database.close();
   }
 }
 
-function replaceMembership(transaction: WriteTransaction, { members }: RestorePlan): void {
+function inRead<Result>(database: Database, read: (transaction: ReadTransaction) => Result): Result {
+  using transaction = database.beginRead();
+  return read(transaction);
+}
+
+async function inWrite<Result>(database: Database, write: (transaction: WriteTransaction) => Result): Promise<Result> {
+  using transaction = database.beginWrite();
+  const result = write(transaction);
+  await transaction.commit();
+  return result;
+}
+
+async function fingerprintOf(
+  database: Database,
+  { disk }: NewMemberOptions,
+  path: string,
+  revisions: RestoredRevision,
+) {
+  using transaction = database.beginRead();
+  // Asking the disk lets the event loop turn, and a restore has no clock to do that with.
+  const fingerprint = await dataFingerprint(transaction, () => disk.kind(path));
+  return revisions.awaitsRaise ? `${fingerprint}${raiseSuffix}` : fingerprint;
+}
+
+function replaceMembership(transaction: WriteTransaction, { members }: NewCluster): void {
   for (const name of ['members', 'members_removed']) transaction.deleteBucket(name);
   transaction.createBucketIfMissing('members_removed');
   const bucket = transaction.createBucketIfMissing('members');
@@ -63,35 +102,12 @@ function replaceMembership(transaction: WriteTransaction, { members }: RestorePl
  * voters are written too. etcd 3.5 leaves those of the old cluster here and reads the `.snap` file instead, but later
  * versions read them from here.
  */
-function setLogPosition(transaction: WriteTransaction, { members }: RestorePlan): void {
+function setLogPosition(transaction: WriteTransaction, { members }: NewCluster): void {
   const meta = transaction.createBucketIfMissing('meta');
   meta.put(text('consistent_index'), bigEndian64(members.length));
   meta.put(text('term'), bigEndian64(1));
   const confState = ConfState.create({ voters: members.map(({ id }) => id) });
   meta.put(text('confState'), text(encodeConfState(confState)));
-}
-
-function checkRevision(transaction: WriteTransaction, plan: RestorePlan, origin: DatabaseOrigin): void {
-  const cursor = transaction.bucket('key')?.cursor();
-  const { scheduled = 0, finished = 0 } = readCompactMarks({ get: (name, key) => transaction.bucket(name)?.get(key) });
-  const revision = Math.max(cursor?.last() ? mainOf(cursor.key) : 0, scheduled, finished);
-  if (revision + plan.bumpRevision <= restoredRevisionMax) return;
-  throw new SnapshotError(
-    'invalid-option',
-    revision > restoredRevisionMax
-      ? `${origin.name} has a revision of about ${revision}, and Quorate restores at most ${restoredRevisionMax}`
-      : `--bump-revision must not raise the revision above ${restoredRevisionMax}: choose a smaller one, such as 1000000000`,
-  );
-}
-
-/** Adds an empty record at a much higher revision and schedules a compaction of everything before it. */
-function bumpRevision(transaction: WriteTransaction, by: number): void {
-  const keys = transaction.createBucketIfMissing('key');
-  const cursor = keys.cursor();
-  const latest = cursor.last() ? mainOf(cursor.key) : 0;
-  const bumped = revisionKey(latest + by, 0);
-  keys.put(bumped, new Uint8Array(0));
-  transaction.createBucketIfMissing('meta').put(scheduledCompactionKey, bumped);
 }
 
 function bigEndian64(value: number): Uint8Array {

@@ -1,7 +1,5 @@
 import type { Database } from '@quorate/bbolt';
 import type { Disk, DiskFile } from '@quorate/ports';
-import type { ClusterMember } from '../cluster/cluster-member.ts';
-import { findLocalMember, parseInitialCluster, parsePeerUrls } from '../cluster/initial-cluster.ts';
 import type { Progress } from '../database/save-snapshot.ts';
 import { SnapshotError } from '../snapshot-error.ts';
 
@@ -9,20 +7,27 @@ import { SnapshotError } from '../snapshot-error.ts';
 export interface DatabaseOrigin {
   /** Shown in errors. */
   readonly name: string;
+  /** The highest revision that the old cluster is known to have given out, if that is above the database's. */
+  readonly highestRevision?: number;
   /** Writes a whole database to an empty file. */
   fill(file: DiskFile): Promise<void>;
   /** Brings the opened database up to date. */
   complete?(database: Database): Promise<void>;
 }
 
-/** The new member and its cluster, as the flags of `etcdutl snapshot restore` describe them, with the same defaults. */
+/** The new member and its cluster. Most options are flags of `etcdutl snapshot restore`. */
 export interface NewMemberOptions {
   readonly disk: Disk;
-  /** `--name`; `default`. */
+  /**
+   * `--member`: the name of one of the snapshot's members. The new cluster has the snapshot's voters, under new ids.
+   * It needs `dataDirectory`. The member's old files there and in `walDirectory` are set aside.
+   */
+  readonly member?: string;
+  /** `--name`; `default`. With another name and no `initialCluster`, the cluster is the one that `member` gives. */
   readonly name?: string;
-  /** `--data-dir`; `<name>.etcd`. Must be missing or empty. */
+  /** `--data-dir`; `<name>.etcd`. Must be missing or empty, except with `member`. */
   readonly dataDirectory?: string;
-  /** `--wal-dir`; `<data-dir>/member/wal`. Must be missing or empty. */
+  /** `--wal-dir`; `<data-dir>/member/wal`. Must be missing or empty, except with `member`. */
   readonly walDirectory?: string;
   /** `--initial-cluster`; `default=http://localhost:2380`. */
   readonly initialCluster?: string;
@@ -30,23 +35,28 @@ export interface NewMemberOptions {
   readonly initialClusterToken?: string;
   /** `--initial-advertise-peer-urls`; `http://localhost:2380`. */
   readonly initialAdvertisePeerUrls?: string;
-  /** `--bump-revision`: how much to increase the newest revision, so that watchers of the old cluster notice; 0. */
-  readonly bumpRevision?: number;
   /**
-   * `--mark-compacted`: marks everything up to the newest revision as compacted. Requires `bumpRevision`, and vice
-   * versa.
+   * `--bump-revision`: how much to increase the newest revision. Everything before is then marked as compacted. By
+   * default, the revision moves past all that the old cluster gave out. 0 keeps revision and history, as etcd does.
    */
+  readonly bumpRevision?: number;
+  /** `--mark-compacted`: marks the history as compacted even if `bumpRevision` is 0. */
   readonly markCompacted?: boolean;
   /**
-   * Set it if the database is only going to be read, and no member starts from it. That saves reading all of it for
-   * the fingerprint by which members notice that they were restored from different data.
+   * The time, in milliseconds since the Unix epoch. The default revision of a cluster of one follows from it. Without
+   * it, that member raises its revision at its first start, as several members do.
+   */
+  readonly nowMs?: number;
+  /**
+   * Set it if the database is only going to be read, and no member starts from it. It then keeps its revision, and
+   * is not read for the fingerprint by which members notice that they were restored from different data.
    */
   readonly isTemporary?: boolean;
   /** Set it if the restore runs whenever the directory is empty, as with `--if-missing`. The member is told so. */
   readonly isUnattended?: boolean;
 }
 
-/** The flags of `etcdutl snapshot restore`, with the same defaults. */
+/** The flags of `snapshot restore`. */
 export interface RestoreOptions extends NewMemberOptions {
   /** The snapshot file, or with `skipHashCheck` a `db` copied from a data directory. */
   readonly snapshotPath: string;
@@ -56,51 +66,33 @@ export interface RestoreOptions extends NewMemberOptions {
   readonly onProgress?: Progress;
 }
 
-/** The options with all defaults filled in. */
-export interface RestorePlan {
-  readonly disk: Disk;
+/** Where a member's files go. */
+export interface MemberDirectories {
   readonly dataDirectory: string;
+  readonly memberDirectory: string;
   readonly walDirectory: string;
   readonly snapDirectory: string;
-  /** In ascending order of their ids. */
-  readonly members: readonly ClusterMember[];
-  readonly local: ClusterMember;
-  readonly bumpRevision: number;
-  readonly isTemporary: boolean;
 }
 
-const defaultPeerUrl = 'http://localhost:2380';
+export const defaultName = 'default';
 
-/** Where the member's files go. */
-export function directoriesOf({ name = 'default', dataDirectory = `${name}.etcd`, walDirectory }: NewMemberOptions) {
-  return {
-    dataDirectory,
-    walDirectory: walDirectory ?? `${dataDirectory}/member/wal`,
-    snapDirectory: `${dataDirectory}/member/snap`,
-  };
+export function directoriesOf(options: NewMemberOptions): MemberDirectories {
+  const trimmed = (path: string) => path.replace(/(?<=.)\/+$/, '');
+  const dataDirectory = trimmed(options.dataDirectory ?? `${options.name ?? defaultName}.etcd`);
+  const memberDirectory = `${dataDirectory}/member`;
+  const walDirectory = trimmed(options.walDirectory ?? `${memberDirectory}/wal`);
+  return { dataDirectory, memberDirectory, walDirectory, snapDirectory: `${memberDirectory}/snap` };
 }
 
-/**
- * Fills in the defaults and checks that the options are consistent, before anything is written. Throws
- * `invalid-option`.
- */
-export function planRestore(options: NewMemberOptions): RestorePlan {
-  const { name = 'default', bumpRevision = 0, markCompacted = false } = options;
+/** Checks what can be checked without the snapshot. Throws `invalid-option`. */
+export function checkOptions({ member, name = member, dataDirectory, bumpRevision = 0 }: NewMemberOptions): void {
+  const invalid = (message: string) => new SnapshotError('invalid-option', message);
   if (!Number.isInteger(bumpRevision) || bumpRevision < 0) {
-    throw new SnapshotError('invalid-option', `--bump-revision must be a whole number, 0 or more, got ${bumpRevision}`);
+    throw invalid(`--bump-revision must be a whole number, 0 or more, got ${bumpRevision}`);
   }
-  if (markCompacted !== bumpRevision > 0) {
-    throw new SnapshotError('invalid-option', '--mark-compacted required if --revision-bump > 0');
+  if (member === undefined) return;
+  if (name !== member) throw invalid(`--member ${member} and --name ${name} contradict each other: leave out --name`);
+  if (dataDirectory === undefined) {
+    throw invalid('--member needs the --data-dir with which that member starts, and its --wal-dir if it has one');
   }
-  const token = options.initialClusterToken ?? 'etcd-cluster';
-  const members = parseInitialCluster(options.initialCluster ?? `default=${defaultPeerUrl}`, token);
-  const advertised = parsePeerUrls(options.initialAdvertisePeerUrls ?? defaultPeerUrl);
-  return {
-    disk: options.disk,
-    ...directoriesOf(options),
-    members,
-    local: findLocalMember(members, name, advertised),
-    bumpRevision,
-    isTemporary: options.isTemporary ?? false,
-  };
 }

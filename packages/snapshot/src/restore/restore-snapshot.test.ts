@@ -38,7 +38,7 @@ beforeEach(async () => {
 
 describe('a restored member', () => {
   it('has the keys and users of the snapshot and the members of the new cluster', async () => {
-    const { memberId, clusterId } = await restoreSnapshot(options);
+    const { memberId, clusterId } = await restoreSnapshot({ ...options, bumpRevision: 0 });
     expect(memberId.toString(16)).toBe('89874ae1110ca9cb');
     expect(clusterId.toString(16)).toBe('9770983a534aa736');
     const before = await readAll(disk, '/d/db');
@@ -124,8 +124,6 @@ describe('a restored member', () => {
 
 describe('nothing is changed', () => {
   it.each([
-    [{ bumpRevision: 5 }, '--mark-compacted required if --revision-bump > 0'],
-    [{ markCompacted: true }, '--mark-compacted required if --revision-bump > 0'],
     [{ bumpRevision: -1, markCompacted: true }, 'a whole number'],
     [{ name: 'other' }, `couldn't find local name "other"`],
     [{ initialAdvertisePeerUrls: 'http://127.0.0.1:1' }, 'missing from --initial-advertise-peer-urls'],

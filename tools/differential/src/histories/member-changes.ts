@@ -162,7 +162,8 @@ export async function restore(cluster: Cluster, from: Machine, program: Program,
     Object.assign(machine, { program, id: 0n, isLearner: false, isMislisted: false });
     const own = [`--name=${machine.name}`, `--initial-advertise-peer-urls=${machine.peerUrl}`];
     const target = `--data-dir=${machine.process.dataDir}`;
-    await runTool(program, ['snapshot', 'restore', file, target, ...own, ...cluster.initialFlags]);
+    const asEtcd = program.kind === 'quorate' ? ['--bump-revision=0'] : [];
+    await runTool(program, ['snapshot', 'restore', file, target, ...own, ...asEtcd, ...cluster.initialFlags]);
   }
   for (const machine of cluster.machines) cluster.start(machine);
   await cluster.caughtUp();

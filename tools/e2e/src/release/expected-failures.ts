@@ -54,6 +54,20 @@ export const expectedFailures: readonly ExpectedFailure[] = [
     change: '`import` and `history --restore` treat leases as `backup recover` does',
   },
 
+  // A restore raises the revision.
+  {
+    names: /: as etcdutl snapshot restore .* (--bump-revision 5|--mark-compacted)$/,
+    change: '`--bump-revision` and `--mark-compacted` no longer need each other',
+  },
+  {
+    names: /: as etcdutl snapshot restore .* --name other$/,
+    change: '`--name` without `--initial-cluster` takes the members from the snapshot',
+  },
+  {
+    names: /: as etcdutl defragments and migrates a directory/,
+    change: 'A restore moves the revision past all that the old cluster gave out',
+  },
+
   // Complete lists that have grown.
   { names: /: completion in bash quoratectl snapshot $/, change: '`snapshot salvage` makes a snapshot' },
   { names: /: the help of a command has only the formats/, change: '`get` has `-w raw`, `-w jsonl` and `-w csv`' },

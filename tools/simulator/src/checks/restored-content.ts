@@ -59,7 +59,7 @@ class DiskWithoutLog extends SimulatedDisk {
 /** Restores a member, and reads its database without the code of the store. No virtual time passes. */
 export async function restoreContent(options: Omit<RestoreBackupOptions, 'disk'>): Promise<RestoredContent> {
   const disk = new DiskWithoutLog();
-  const restored = await restoreBackup({ ...options, disk, markCompacted: (options.bumpRevision ?? 0) > 0 });
+  const restored = await restoreBackup({ bumpRevision: 0, ...options, disk });
   const database = await Database.open({ disk, path: `${restored.snapDirectory}/db`, readOnly: true });
   const content = contentOf(database);
   await database.close();

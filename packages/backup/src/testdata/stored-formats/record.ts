@@ -76,7 +76,7 @@ async function record(name: string, key: unknown): Promise<StoredBackup> {
   const restores: StoredBackup['restores'][number][] = [];
   for (const moment of moments) {
     const disk = new SimulatedDisk();
-    const { revision, snapDirectory } = await restoreBackup({ disk, target, key, compression, ...moment });
+    const { revision, snapDirectory } = await restoreBackup({ disk, target, key, compression, bumpRevision: 0, ...moment });
     restores.push({ moment, revision, content: contentOf(await Database.open({ disk, path: `${snapDirectory}/db` })) });
   }
   return { commit, endMs: Math.trunc(clock.wallMs()), restores };

@@ -10,7 +10,8 @@ const hints: Readonly<Record<string, string>> = {
   'no-hash':
     'The file is incomplete, or it is the `db` of a data directory. In the second case, use --skip-hash-check.',
   'hash-mismatch': 'The file was damaged after it was saved: take another snapshot.',
-  'not-empty': 'Choose a --data-dir that does not exist yet.',
+  'not-empty':
+    'Choose a --data-dir that does not exist yet. To replace the files of a stopped member, use --member NAME.',
 };
 
 /** How packed files begin, and the commands that unpack them. k3s and RKE2 zip their snapshots. */

@@ -38,8 +38,17 @@ export const snapshotRestoreCommand: CommandSpec = {
   name: 'restore',
   parameters: '<filename> --data-dir {output dir} [options]',
   short: 'Restores an etcd member snapshot to an etcd directory',
+  long: [
+    'To restore a cluster, stop all members, and run it on each machine with --member NAME --data-dir DIR.',
+    'Without --member, --name and --initial-cluster, it makes a cluster of one.',
+    '',
+  ].join('\n'),
   flags: [
-    uintFlag('bump-revision', 0, 'How much to increase the latest revision after restore'),
+    uintFlag(
+      'bump-revision',
+      0,
+      'How much to increase the latest revision; 0 keeps it and the history. Without this flag, it moves past all that the old cluster gave out',
+    ),
     stringFlag('data-dir', '', 'Path to the output data directory'),
     stringFlag(
       'initial-advertise-peer-urls',
@@ -58,9 +67,11 @@ export const snapshotRestoreCommand: CommandSpec = {
       10 * 1024 ** 3,
       'Initial memory map size of the database in bytes. It uses the default value if not defined or defined to 0',
     ),
-    boolFlag(
-      'mark-compacted',
-      'Mark the latest revision after restore as the point of scheduled compaction (required if --bump-revision > 0, disallowed otherwise)',
+    boolFlag('mark-compacted', 'Mark the history as compacted even with --bump-revision 0'),
+    stringFlag(
+      'member',
+      '',
+      'Name of the member to restore. Takes the other members from the snapshot, and sets aside the old files in --data-dir',
     ),
     stringFlag('name', 'default', 'Human-readable name for this member'),
     boolFlag('skip-hash-check', 'Ignore snapshot integrity hash value (required if copied from data directory)'),

@@ -1,0 +1,30 @@
+import { isStarted, type NewMemberOptions, type RestoredMember } from '@quorate/snapshot';
+
+/** What a restore has decided for the operator, as sentences. */
+export function restoreSummary(restored: RestoredMember, { member, initialCluster }: NewMemberOptions): string[] {
+  const { members, memberId, leftOut, setAside, revisions } = restored;
+  const names = (list: typeof members) =>
+    list
+      .map((each) => (isStarted(each) ? each.name : each.peerUrls.join()))
+      .sort()
+      .join(', ');
+  const others = members.filter(({ id }) => id !== memberId);
+  const lines: string[] = [];
+  if (revisions.to > revisions.from) {
+    const further = revisions.awaitsRaise ? ', and the cluster raises it further when it starts' : '';
+    lines.push(
+      `Raised the revision from ${revisions.from} to ${revisions.to}${further}. The history is marked as compacted, ` +
+        'so clients notice the restore. --bump-revision 0 keeps both.',
+    );
+  }
+  if (setAside.length > 0) lines.push(`The old files are in ${setAside.join(' and ')}.`);
+  if (member !== undefined && setAside.length === 0)
+    lines.push(`There were no old files in ${restored.dataDirectory}.`);
+  if (initialCluster === undefined && others.length === 0 && leftOut.length > 1 && members[0]?.name === 'default') {
+    lines.push(`This is a cluster of one. To restore ${names(leftOut)}, use --member NAME on each machine instead.`);
+  } else if (initialCluster === undefined && members[0]?.name !== 'default' && leftOut.length > 0) {
+    lines.push(`Left out ${names(leftOut)}: add learners and members that never started again with \`member add\`.`);
+  }
+  if (others.length > 0) lines.push(`Restore ${names(others)} in the same way, and then start all members.`);
+  return lines;
+}
