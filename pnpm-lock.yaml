@@ -620,7 +620,7 @@ importers:
         specifier: workspace:^
         version: link:../auth
       '@quorate/backup':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../backup
       '@quorate/bbolt':
         specifier: workspace:^

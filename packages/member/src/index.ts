@@ -40,4 +40,5 @@ export { CorruptionChecks, type CorruptionChecksOptions } from './tasks/comparis
 // Connections to other members.
 
 export type { PeerHandler, SnapshotBody } from '@quorate/protocol';
+export type { OriginGate } from './replica/peers/origin-gate.ts';
 export type { LeaseTimeToLive, PeerTransport, RemoteMembers } from './replica/peers/peer-transport.ts';

@@ -3,11 +3,11 @@ import { ForeignPeers } from './foreign-peers.ts';
 
 function callers() {
   let nowMs = 0;
-  const peers = new ForeignPeers({ monotonicMs: () => nowMs }, 1n);
+  const peers = new ForeignPeers({ monotonicMs: () => nowMs });
   return (atMs: number, clusterId = 1n, ...ids: bigint[]) => {
     nowMs = atMs;
-    for (const id of ids) peers.note({ id, clusterId, address: '10.0.0.2' });
-    return peers.list().map(({ id }) => id);
+    for (const id of ids) peers.note({ id, clusterId, address: '10.0.0.2', urls: [] });
+    return peers.list(1n).map(({ id }) => id);
   };
 }
 

@@ -1,18 +1,19 @@
 import assert from 'node:assert/strict';
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { type Clock, type Failpoints, type Logger, silentLogger } from '@quorate/ports';
 import { hexId, MessageType, type PeerHandler, type RaftMessage, type SnapshotBody } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
-import { type ForeignPeer, ForeignPeers } from './foreign-peers.ts';
+import { ForeignPeers } from './foreign-peers.ts';
 import type { PeerHttp } from './http/peer-request.ts';
 import {
-  announcedFingerprint,
   isSameCluster,
+  type OriginRefusal,
   outdatedEtcd,
   type PeerIdentity,
   senderOf,
-  senderUrls,
+  shownOrigin,
 } from './identity/peer-identity.ts';
+import { PeerRequestError } from './listener/peer-requests.ts';
 import type { PeerCounters } from './peer-counters.ts';
 import { isBetweenMembers } from './peer-messages.ts';
 import { observePeer, type PeerObserver } from './peer-observer.ts';
@@ -23,6 +24,10 @@ export interface HttpPeerTransportOptions {
   /** Closed together with the transport. */
   readonly http: PeerHttp;
   readonly identity: PeerIdentity;
+  /** Asked about every request and every stream that names this cluster. By default, nobody is refused. */
+  readonly originRefusal?: OriginRefusal;
+  /** @internal Those that have called before the transport existed. */
+  readonly foreignPeers?: ForeignPeers;
   readonly logger: Logger;
   readonly clock: Clock;
   /** A stream that receives nothing for this many milliseconds is requested again. Default and minimum: 5 s. */
@@ -44,19 +49,14 @@ export interface HttpPeerTransportOptions {
 /** etcd's timeout, in milliseconds. The writer of an idle stream sends three signs of life in this time. */
 const streamTimeoutMsDefault = 5000;
 
-/** A member that is refused asks again ten times a second. After this many milliseconds without that, it is gone. */
-const refusedPeerMs = 2000;
-
 /** Unknown senders that accept answers without reacting must use up neither file descriptors nor the log. */
 const ofStranger: Partial<RemotePeerOptions> = { connectionsMax: 1, logger: silentLogger };
 
 /** The connections to all other members, over etcd's own protocol. */
 export class HttpPeerTransport {
   readonly http: PeerHttp;
-  /** Called for each request of a sender that names this cluster, but is no member here. */
-  onStranger: ((id: bigint, urls: readonly string[]) => void) | undefined;
   /** @internal */
-  readonly foreignPeers: { note(peer: ForeignPeer): void; list(): ForeignPeer[] };
+  readonly foreignPeers: ForeignPeers;
   readonly #options: HttpPeerTransportOptions;
   readonly #peers = new Map<bigint, RemotePeer>();
   readonly #strangers = new Map<bigint, RemotePeer>();
@@ -66,7 +66,7 @@ export class HttpPeerTransport {
   constructor(options: HttpPeerTransportOptions) {
     this.#options = options;
     this.http = options.http;
-    this.foreignPeers = new ForeignPeers(options.clock, options.identity.clusterId);
+    this.foreignPeers = options.foreignPeers ?? new ForeignPeers(options.clock);
   }
 
   get identity(): PeerIdentity {
@@ -109,7 +109,7 @@ export class HttpPeerTransport {
   sendSnapshot(message: RaftMessage, body: SnapshotBody): void {
     const peer = this.#reachable(message.to);
     const inFlight = [...this.#peers.values()].reduce((sum, { counters }) => sum + counters.snapshotSendsInFlight, 0);
-    if (!peer || inFlight >= limits.snapshotsToMembers.max) {
+    if (!peer || peer.isRefused || inFlight >= limits.snapshotsToMembers.max) {
       body.close();
       this.#handler?.reportSnapshot(message.to, false);
       return;
@@ -176,23 +176,22 @@ export class HttpPeerTransport {
     return this.#peers.get(id)?.entryKinds;
   }
 
-  /** Remembers the fingerprint in a request, if it comes from a member, and otherwise tells `onStranger`. */
-  noteFingerprint({ headers }: IncomingMessage): void {
-    const id = senderOf(headers);
-    if (id === undefined || id === this.identity.memberId || !isSameCluster(headers, this.identity.clusterId)) return;
-    const peer = this.#peers.get(id);
-    if (peer) peer.announced = { fingerprint: announcedFingerprint(headers), atMs: this.clock.monotonicMs() };
-    else this.onStranger?.(id, senderUrls(headers));
+  /** Throws a PeerRequestError if a request names this cluster, but comes from a member of another origin. */
+  requireSameOrigin(request: IncomingMessage): void {
+    const { headers } = request;
+    if (!isSameCluster(headers, this.identity.clusterId)) return;
+    const refusal = this.#refusal(senderOf(headers), headers);
+    if (refusal === undefined) return;
+    this.foreignPeers.noteRequest(request);
+    throw new PeerRequestError(412, refusal);
   }
 
-  /**
-   * The fingerprint of the data that a member began with. Undefined if it has announced none, or another one than this
-   * member's and has stopped since.
-   */
-  fingerprintOf(id: bigint): string | undefined {
-    const { fingerprint, atMs = 0 } = this.#peers.get(id)?.announced ?? {};
-    const isCurrent = fingerprint === this.identity.fingerprint || this.clock.monotonicMs() - atMs < refusedPeerMs;
-    return isCurrent ? fingerprint : undefined;
+  /** etcd would accept messages from a member that refuses its own, so a refused member gets none. */
+  #refusal(id: bigint | undefined, headers: IncomingHttpHeaders): string | undefined {
+    const refusal = this.#options.originRefusal?.(id, shownOrigin(headers));
+    const peer = id === undefined ? undefined : this.#reachable(id);
+    if (peer) peer.isRefused = refusal !== undefined;
+    return refusal;
   }
 
   /** Number of members that the transport stays connected to. */
@@ -226,6 +225,7 @@ export class HttpPeerTransport {
   attach(id: bigint, kind: StreamKind, response: ServerResponse, entryKinds?: ReadonlySet<string> | 'etcd'): boolean {
     const peer = this.#peers.get(id);
     if (peer) peer.entryKinds = entryKinds;
+    if (peer) this.foreignPeers.forget(id);
     peer?.attach(kind, response);
     return peer !== undefined;
   }
@@ -266,7 +266,8 @@ export class HttpPeerTransport {
     const { readTimeoutMs = streamTimeoutMsDefault, writeTimeoutMs = streamTimeoutMsDefault } = this.#options;
     const { clock, logger, identity, failpoints } = this.#options;
     const usual = { identity, http: this.http, clock, logger, failpoints, readTimeoutMs, writeTimeoutMs };
-    const peer = new RemotePeer({ peerId, urls, handler, ...usual, ...special });
+    const refusal = (headers: IncomingHttpHeaders) => this.#refusal(peerId, headers);
+    const peer = new RemotePeer({ peerId, urls, handler, refusal, ...usual, ...special });
     if (this.#options.observer) observePeer(peerId, peer.counters, this.#options.observer);
     return peer;
   }

@@ -2,6 +2,7 @@
 
 export type { DatabaseDownload } from './client/database-download.ts';
 export { type HashAnswer, PeerClient, type RemoteCluster } from './client/peer-client.ts';
+export { ForeignPeers } from './foreign-peers.ts';
 export { type ClientTls, PeerHttp, type PeerHttpOptions } from './http/peer-request.ts';
 export { HttpPeerTransport, type HttpPeerTransportOptions } from './http-peer-transport.ts';
 export type { PeerIdentity } from './identity/peer-identity.ts';

@@ -10,7 +10,7 @@ import { PeerUrls } from './peer-urls.ts';
 import { Pipeline } from './pipeline/pipeline.ts';
 import { Prober } from './probing/prober.ts';
 import { SnapshotSender } from './snapshot/snapshot-sender.ts';
-import { IncomingStream } from './stream/incoming-stream.ts';
+import { IncomingStream, type IncomingStreamOptions } from './stream/incoming-stream.ts';
 import { OutgoingStream } from './stream/outgoing-stream.ts';
 import type { StreamKind } from './stream/stream-kind.ts';
 
@@ -22,6 +22,7 @@ export interface RemotePeerOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly handler: PeerHandler;
+  readonly refusal: IncomingStreamOptions['refusal'];
   readonly failpoints: Failpoints | undefined;
   readonly readTimeoutMs: number;
   readonly writeTimeoutMs: number;
@@ -42,8 +43,8 @@ export class RemotePeer {
   entryKinds: ReadonlySet<string> | 'etcd' | undefined;
   /** The release of etcd that was last reported as outdated. */
   outdatedVersion: string | undefined;
-  /** The fingerprint in the peer's latest request, and when that arrived. */
-  announced: { readonly fingerprint: string | undefined; readonly atMs: number } | undefined;
+  /** Whether it was of another origin when it last called or responded. */
+  isRefused = false;
   readonly #handler: PeerHandler;
   readonly #appends: OutgoingStream;
   readonly #others: OutgoingStream;
@@ -110,6 +111,7 @@ export class RemotePeer {
 
   /** Sends messages. Appends have their own stream, so that heartbeats never wait behind them. */
   send(messages: readonly RaftMessage[]): void {
+    if (this.isRefused) return;
     const appends: RaftMessage[] = [];
     const others: RaftMessage[] = [];
     for (const message of messages) {

@@ -1,7 +1,13 @@
 export { decodeLogIdentity, encodeLogIdentity, isFingerprint, type LogIdentity } from './cluster/log-identity.ts';
 export { readFile, writeDurably } from './database/files.ts';
 export { trailerBytes } from './database/snapshot-blobs.ts';
-export { awaitsRaise, emptyFingerprint, raiseSuffix, revisionOfFingerprint } from './restore/data-fingerprint.ts';
+export {
+  awaitsRaise,
+  dataFingerprint,
+  emptyFingerprint,
+  raiseSuffix,
+  revisionOfFingerprint,
+} from './restore/data-fingerprint.ts';
 export { unfinishedRestorePath } from './restore/replace-files.ts';
 export { consumeRestoreMarker, type RestoreMarker, readRestoreMarker } from './restore/restore-marker.ts';
 export { hasMember } from './restore/restore-snapshot.ts';

@@ -1,2 +1,11 @@
 /** What may be gone or newly required since the newest release, by the start of its path, and why nobody notices. */
-export const harmlessLosses: Readonly<Record<string, string>> = {};
+export const harmlessLosses: Readonly<Record<string, string>> = Object.fromEntries(
+  [
+    'peer type HttpPeerTransport.onStranger',
+    'peer type HttpPeerTransport.noteFingerprint',
+    'peer type HttpPeerTransport.fingerprintOf',
+    'member type GivenMemberOptions.createTransport(0)',
+    'member type Member.databaseNotes.',
+    'member.Member.open(0).joiner',
+  ].map((path) => [path, 'the origin has replaced it, and no page of the manual shows it']),
+);

@@ -42,9 +42,11 @@ async function restore(
   members: readonly MemberProcess[],
   snapshot: string,
   program = inRepository('bin/quoratectl'),
+  flags: readonly string[] = [],
 ): Promise<void> {
   await member.wipe();
-  await promisify(execFile)(program, ['snapshot', 'restore', join(folder, snapshot), ...member.restoreFlags(members)]);
+  const words = ['snapshot', 'restore', join(folder, snapshot), ...member.restoreFlags(members), ...flags];
+  await promisify(execFile)(program, words);
 }
 
 async function expectRefused(member: MemberProcess): Promise<void> {
@@ -54,7 +56,7 @@ async function expectRefused(member: MemberProcess): Promise<void> {
   });
 }
 
-it('a member with other data or none is refused, also by one that joined later, and the rest serve', async () => {
+it('a member with other data is refused, also by one that joined later, and the rest serve', async () => {
   await using stack = new AsyncDisposableStack();
   const members = await three(stack);
   const [m1, m2, m3] = members;
@@ -64,10 +66,6 @@ it('a member with other data or none is refused, also by one that joined later, 
   await Promise.all([m1.ready(), m2.ready(), expectRefused(m3)]);
   expect([await valueAt(m1), await valueAt(m2)]).toEqual(['1', '1']);
   expect(m1.log.raw.join('\n')).toContain(differ);
-
-  await m3.wipe();
-  m3.restart();
-  await expectRefused(m3);
 
   const joiner = stack.use(await MemberProcess.prepare({ name: 'm4' }));
   await change(members, ['member', 'add', joiner.name, `--peer-urls=${joiner.peerUrl}`, '--learner']);
@@ -85,10 +83,13 @@ it('a member with other data or none is refused, also by one that joined later, 
 });
 
 /** Starts two of three members from the same data, with etcd as their leader. */
-async function ledByEtcd(stack: AsyncDisposableStack): Promise<[MemberProcess, MemberProcess, MemberProcess]> {
+async function ledByEtcd(
+  stack: AsyncDisposableStack,
+  ...flags: string[]
+): Promise<[MemberProcess, MemberProcess, MemberProcess]> {
   const members = await three(stack, 'etcd');
   const [etcd, ours] = members;
-  await Promise.all([restore(etcd, members, 'one'), restore(ours, members, 'one')]);
+  await Promise.all([etcd, ours].map((member) => restore(member, members, 'one', undefined, flags)));
   for (const member of [etcd, ours]) member.start(members);
   await Promise.all([etcd.ready(), ours.ready()]);
   using view = new ClusterView();
@@ -98,13 +99,27 @@ async function ledByEtcd(stack: AsyncDisposableStack): Promise<[MemberProcess, M
 
 it('etcd and a member that etcdutl restored serve together with ours', async () => {
   await using stack = new AsyncDisposableStack();
-  const members = await ledByEtcd(stack);
+  const members = await ledByEtcd(stack, '--bump-revision=0');
   const [etcd, , late] = members;
   await restore(late, members, 'one-again', realEtcdProgram('etcdutl', '3.5'));
   late.start(members);
   await late.ready();
   await etcd.bounce('SIGTERM', 'quorate');
   expect(await Promise.all(members.map(valueAt))).toEqual(['1', '1', '1']);
+});
+
+it('an etcd member that etcdutl restored is kept out of a cluster whose revision was raised', async () => {
+  await using stack = new AsyncDisposableStack();
+  const members = await three(stack, 'etcd');
+  const [etcd, ours, late] = members;
+  await restore(etcd, members, 'one', realEtcdProgram('etcdutl', '3.5'));
+  await Promise.all([ours, late].map((member) => restore(member, members, 'one')));
+  for (const member of [etcd, ours]) member.start(members);
+  await ours.log.waitFor('only one of them begins at revision', 60_000);
+  late.start(members);
+  await Promise.all([ours.ready(), late.ready()]);
+  expect(await valueAt(late)).toBe('1');
+  expect(etcd.log.raw.join('\n')).not.toContain('ready to serve');
 });
 
 it('a member with other data is refused even if the leader accepts it', async () => {

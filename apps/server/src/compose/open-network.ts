@@ -3,7 +3,7 @@ import { lookUpHost } from '@quorate/discovery/internal';
 import { announcedEntryKinds, type Member, type MemberState } from '@quorate/member';
 import type { Network, Services } from '@quorate/member/internal';
 import { HttpPeerTransport, PeerHttp } from '@quorate/peer';
-import { type Clock, type Disk, type Failpoints, silentLogger } from '@quorate/ports';
+import { type Clock, type Disk, type Failpoints, pause, silentLogger } from '@quorate/ports';
 import { clusterVersionMin, etcdVersion, hexId } from '@quorate/protocol';
 import type { Sharing } from '@quorate/sharing';
 import { hasWal } from '@quorate/wal';
@@ -35,6 +35,9 @@ import { reportExposure } from './report-exposure.ts';
 import { reportQuorum } from './report-quorum.ts';
 import { reportRenaming } from './report-renaming.ts';
 import { reportStart } from './report-start.ts';
+
+/** Time from binding the peer port until the members of a running cluster have called, in milliseconds: three tries. */
+const callsMs = 350;
 
 interface Surroundings {
   readonly clock: Clock;
@@ -79,6 +82,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
     await close();
     throw error;
   }
+  const calledByMs = clock.monotonicMs() + callsMs;
   memory.start();
   const { peerDialer } = tls;
   const http = new PeerHttp({
@@ -92,9 +96,18 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
   /** Set when the member has opened its files. */
   let transport: HttpPeerTransport;
   return {
-    createTransport(ids) {
+    createTransport({ gate, ...ids }) {
       transport = new HttpPeerTransport({
-        identity: { ...ids, ...self, entryKinds: announcedEntryKinds },
+        identity: {
+          ...ids,
+          ...self,
+          entryKinds: announcedEntryKinds,
+          get origin() {
+            return gate.shown;
+          },
+        },
+        originRefusal: (id, shown) => gate.refusal(id, shown),
+        foreignPeers: peerSide.callers,
         clock,
         http,
         readTimeoutMs: config.raftReadTimeoutMs,
@@ -113,9 +126,10 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
       await verifyBootstrap(found, patientResolver(logger));
       return initialClusterOf(found);
     },
-    fingerprintOf: (id) => transport.fingerprintOf(id),
-    onStranger(listener) {
-      transport.onStranger = listener;
+    callers: {
+      list: () => peerSide.callers.recent(),
+      // A member in memory has no disk to lose, and its peer port is anybody's.
+      arrived: async () => void (memoryDisk || (await pause(clock, Math.max(0, calledByMs - clock.monotonicMs())))),
     },
     onFounding: (isFounding) => peerSide.explainStart(isFounding ? foundingText : undefined),
     onDefragmenting(isUnderWay) {

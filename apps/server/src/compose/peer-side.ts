@@ -10,7 +10,7 @@ import {
   sniffTls,
   TlsEntrance,
 } from '@quorate/grpc-server';
-import { type HttpPeerTransport, type PeerRequests, peerRequestListener } from '@quorate/peer';
+import { ForeignPeers, type HttpPeerTransport, type PeerRequests, peerRequestListener } from '@quorate/peer';
 import { type Logger, RepeatedWarning } from '@quorate/ports';
 import { limits, type Sharing } from '@quorate/sharing';
 import type { EtcdUrl } from '../config/etcd-url.ts';
@@ -27,6 +27,7 @@ const handshakeTimeoutMs = 10_000;
 
 /** The peer listeners. They are bound before the member exists that answers their requests. */
 export class PeerSide {
+  readonly callers = new ForeignPeers({ monotonicMs: () => performance.now() });
   readonly #http: Server;
   readonly #servers: NetServer[] = [];
   readonly #stops: (() => void)[] = [];
@@ -34,7 +35,8 @@ export class PeerSide {
   readonly #connections: PeerConnections;
   readonly #sharing: Sharing;
   #startText: string | undefined;
-  #answer: RequestListener = (_request, response) => {
+  #answer: RequestListener = (request, response) => {
+    this.callers.noteRequest(request);
     response.writeHead(503).end(`${this.#startText ?? 'the member is starting'}\n`);
   };
 

@@ -44,8 +44,8 @@ export function remotePeers(
           return { isFinal: status === refusalStatus.final, reason: message.trim() };
         },
       ),
-    hashOf(urls, { clusterId, fingerprint }, question, timeoutMs) {
-      const asker = new PeerClient(http, fingerprint);
+    hashOf(urls, { clusterId, ...origin }, question, timeoutMs) {
+      const asker = new PeerClient(http, origin);
       return typeof question === 'number'
         ? asker.hashKv(urls, clusterId, question, timeoutMs)
         : asker.hashRange(urls, clusterId, question, timeoutMs);

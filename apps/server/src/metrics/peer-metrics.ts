@@ -42,7 +42,7 @@ export function peerMetrics(transport: HttpPeerTransport): MetricGroup {
       ),
       gauges('quorate_foreign_peers', 'Members of another cluster that keep calling this member as their peer.', () =>
         transport.foreignPeers
-          .list()
+          .list(transport.identity.clusterId)
           .map(({ id, clusterId, address }) => [{ Remote: hexId(id), cluster_id: hexId(clusterId), address }, 1]),
       ),
       counters(

@@ -40,11 +40,12 @@ async function failing(given: {
   return (await rehearsal.run()).map(({ check }) => check);
 }
 
-it('a member that runs with --force-new-cluster would not return to others', async () => {
+it('a member whose file has gained force-new-cluster would not return to others', async () => {
   const flags = ['--force-new-cluster'];
-  expect(await failing({ flags })).toEqual(['configuration']);
-  expect(await failing({ flags, peerCount: 0 })).toEqual([]);
-  expect(await failing({ flags, edited: [] })).toEqual([]);
+  expect(await failing({ edited: flags })).toEqual(['configuration']);
+  expect(await failing({ edited: flags, peerCount: 0 })).toEqual([]);
+  expect(await failing({ flags, edited: flags })).toEqual([]);
+  expect(await failing({ flags })).toEqual([]);
   expect(await failing({})).toEqual([]);
 });
 

@@ -67,16 +67,13 @@ export class StartRehearsal {
 
   async #configuration(): Promise<ServerConfig | undefined> {
     const { configFile: file, config, transport } = this.#running;
-    if (!file && config.forceNewCluster && transport.peerCount > 0)
-      throw new Error(
-        'it runs with --force-new-cluster, so the same command would make it leave the others, which then exit',
-      );
     const plan = file && (await this.#files.parse('configuration', [file.path], undefined, file.planWith));
     if (!file || !plan) return undefined;
     if (plan.action !== 'serve')
       throw new Error(`${file.path}: ${plan.action === 'refuse' ? plan.reason : plan.stderr}`);
-    if (!plan.config.forceNewCluster || transport.peerCount === 0) return plan.config;
-    throw new Error(`${file.path} sets force-new-cluster, so the member would leave the others, which then exit`);
+    // A flag that this start had too does nothing at the next.
+    if (!plan.config.forceNewCluster || config.forceNewCluster || transport.peerCount === 0) return plan.config;
+    throw new Error(`${file.path} sets force-new-cluster, so the member would leave the others, or refuse to start`);
   }
 
   /** Resolves with the options for connections, unless they are those in effect. */

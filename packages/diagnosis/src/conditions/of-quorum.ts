@@ -221,6 +221,22 @@ export const ofQuorum = {
         'Check the endpoints, and whether a member was started with an empty data directory. Either side may be the wrong one: compare their sizes and revisions before you delete anything.',
       founder:
         'What was written to {member} since is not in the first cluster. Compare the two, and delete no data. To keep the first, stop {member}, move its data directory and any --wal-dir aside, run `quoratectl member replace {id}` against the others, and start it with all members in --initial-cluster. To keep its data instead, stop the others, and start {member} once with --force-new-cluster.',
+      origins:
+        'Stop the side whose data you do not want, and delete nothing. Then bring its members into the other with `quoratectl member replace`, each with an empty data directory.',
+      blank:
+        'Nothing was written to it. If its disk is only not mounted, mount it. Otherwise move {directory} aside, and start it again while that cluster runs: it then joins, or asks for `quoratectl member replace {name}` first. To have a new, empty cluster instead, stop the old members first.',
+      join: 'To join that cluster, move {directory} aside, and start this member again. If it has run there before, first run `quoratectl member replace {name}` against it.',
+      add: 'To join that cluster, move {directory} aside, run `quoratectl member add {name}` with its --peer-urls against it, and start this member with the flags that it prints.',
+      'restore-all':
+        'Restore every member from the same snapshot if you want this data instead: stop them all, and run `{command}` on each, with its own name and directory.',
+      'keep-own':
+        'To keep this data instead, stop that cluster, and start this member again. If it has no quorum then, or still refuses, start it once with --force-new-cluster.',
+      'restored-alone':
+        'To restore all members, stop them, and run `{command}` on each, with its own name and directory. To go on with this one alone, stop the others, and let --initial-cluster name only this member.',
+      forced:
+        'To rejoin that cluster, remove --force-new-cluster. To give up its writes, stop its members, and start this one again.',
+      backups:
+        'If the disk is only not mounted, mount it. Otherwise restore the data with `{command}`. To begin empty, move the data directory aside, and choose another --initial-cluster-token or --backup-to.',
       mismatch:
         'Give all members the same --initial-cluster and --initial-cluster-token. If this one has data from an earlier cluster, move that aside, and start it with an empty --data-dir.',
       called:

@@ -1,6 +1,6 @@
 import type { Logger } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
-import type { InitialCluster, JoinPeers, Mounts } from '../boot/join/joiner.ts';
+import type { Callers, InitialCluster, JoinPeers, Mounts } from '../boot/join/joiner.ts';
 import type { DatabaseRequest, RepairOptions } from '../boot/repair/repair-options.ts';
 import type { RaftLogWriter } from '../replica/loop/raft-log-writer.ts';
 import type { MemberOptions } from '../replica/member-options.ts';
@@ -38,7 +38,7 @@ export interface Peers extends JoinPeers, Pick<RepairOptions, 'fetchDatabase'> {
   /** The hash of all its keys at a revision, or of a range of revisions. */
   hashOf(
     urls: readonly string[],
-    asker: Pick<DatabaseRequest, 'clusterId' | 'fingerprint'>,
+    asker: Pick<DatabaseRequest, 'clusterId' | 'fingerprint' | 'origin'>,
     question: number | RangeQuestion,
     timeoutMs: number,
   ): Promise<MemberHash>;
@@ -60,10 +60,7 @@ export interface Network extends Pick<MemberOptions, 'createTransport' | 'remote
   readonly peers: Peers;
   /** Completes and checks the initial cluster with DNS or a discovery service. Only for a member without data. */
   discover?(signal: AbortSignal): Promise<InitialCluster>;
-  /** The fingerprint that another member has announced. */
-  fingerprintOf(id: bigint): string | undefined;
-  /** Calls `listener` for each request of a sender that names this cluster, but is no member here. */
-  onStranger?(listener: (id: bigint, peerUrls: readonly string[]) => void): void;
+  readonly callers: Callers;
   /** Called with whether the others must get `founding` as this member's view. */
   onFounding(isFounding: boolean): void;
   onDefragmenting?(isUnderWay: boolean): void;

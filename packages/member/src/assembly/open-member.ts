@@ -88,6 +88,8 @@ export async function openMember(start: Start): Promise<OpenedMember> {
   const joiner: Joiner = {
     wasRemoved: start.cause === 'removed',
     name: settings.name,
+    peerUrls: settings.peerUrls,
+    callers: network.callers,
     mounts: machine.mounts,
     peers: network.peers,
     logger: machine.log.named('recovery/open-or-rejoin.ts'),

@@ -59,7 +59,7 @@ export async function runMember(
     const mayHaveSuccessor = () => started.isUnused() || (settings.autoReplace === true && !hasServed);
     const asksAgain = end.kind === 'removed' && mayHaveSuccessor() && !hasAskedAgain;
     hasAskedAgain ||= asksAgain;
-    const isFinal = !damage && !asksAgain && !(isIncomplete && settings.autoReplace && !settings.forceNewCluster);
+    const isFinal = !damage && !asksAgain && !(isIncomplete && settings.autoReplace);
     if (isFinal) logger.info('the member has ended; stopping', 'error' in end ? { error: end.error } : {});
     else if (damage) logger.warn('restarting the member to replace its damaged database', { error: damage.problem });
     else if (asksAgain)

@@ -3,12 +3,13 @@ import { unlessAborted } from '@quorate/protocol/internal';
 import { Sharing } from '@quorate/sharing';
 import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, viewOf } from '../boot/join/bootstrap.ts';
+import { RecoveryState } from '../boot/recovery-state.ts';
 import { hashesRanges } from '../replica/version/entry-support.ts';
 import { damageIn } from '../state/database-damage.ts';
+import { OriginCheck } from '../tasks/before-serving/origin-check.ts';
+import { requireNoOwnBackups } from '../tasks/before-serving/own-backups.ts';
 import { PeerUrlUpdate } from '../tasks/before-serving/peer-url-update.ts';
 import { storeAdvertisedPeerUrls } from '../tasks/before-serving/restored-peer-url.ts';
-import { SameOrigin } from '../tasks/before-serving/same-origin.ts';
-import { SecondCluster } from '../tasks/before-serving/second-cluster.ts';
 import { autoCompactor } from '../tasks/compaction/auto-compaction.ts';
 import { hashMsMin } from '../tasks/comparison/comparison.ts';
 import { CorruptionChecks } from '../tasks/comparison/corruption-checks.ts';
@@ -36,17 +37,21 @@ export interface StartedMember extends Pick<OpenedMember, 'ended'> {
 
 /** One start of a member. `cause` is why it has ended before. If it rejects, it leaves nothing open. */
 export async function startMember(
-  settings: MemberSettings,
+  given: MemberSettings,
   machine: Machine,
   cause: Start['cause'],
   signal: AbortSignal,
 ): Promise<StartedMember> {
+  const settings = await withForceOnce(given, machine);
   const sharing = new Sharing({ clock: machine.clock, processBytes: machine.memoryBytes });
   const network = await machine.openNetwork(sharing);
   const start = { settings, machine, network, sharing, cause, signal };
   let opened: OpenedMember | undefined;
   try {
     opened = await openMember(start);
+    const { databaseNotes } = opened.member;
+    const hadForceFlag = given.forceNewCluster || undefined;
+    if (hadForceFlag !== databaseNotes.notes.hadForceFlag) await databaseNotes.note({ hadForceFlag });
     return await startOpened(start, opened);
   } catch (caught) {
     // The first error says what is wrong. A member that has failed refuses the requests of its own start too.
@@ -56,23 +61,44 @@ export async function startMember(
     signal.throwIfAborted();
     // Pages may go bad after they were opened, and the initial corruption check reads them again.
     const found = opened && !cause && repairs(settings) ? damageIn(error) : undefined;
-    if (found) return startMember(settings, machine, found, signal);
+    if (found) return startMember(given, machine, found, signal);
     throw error;
   }
+}
+
+/** A flag that was left in a manifest must not split the cluster that has grown since. */
+async function withForceOnce(settings: MemberSettings, { disk, clock, log }: Machine): Promise<MemberSettings> {
+  if (!settings.forceNewCluster) return settings;
+  const logger = log.named('assembly/start-member.ts');
+  const layout = dataLayout(settings.dataDirectory, settings.walDirectory);
+  const { notes } = await new RecoveryState({ disk, clock, logger }, layout).load();
+  if (!notes.hadForceFlag) return settings;
+  logger.warn('ignoring --force-new-cluster, because the last start had it too', {
+    'what-to-do': 'remove the flag; to force a new cluster again, first start once without it',
+  });
+  return { ...settings, forceNewCluster: false };
 }
 
 async function startOpened(start: Start, opened: OpenedMember): Promise<StartedMember> {
   const { settings, machine, network, signal } = start;
   const { clock, random, disk, log } = machine;
-  const { member, ended, isReachable, fingerprint } = opened;
+  const { member, ended, isReachable } = opened;
   const { isRestart, lifecycle } = member;
   const layout = dataLayout(settings.dataDirectory, settings.walDirectory);
   const { dataDirectory: dataDir, databasePath } = layout;
   const { fail } = lifecycle;
 
-  const second = new SecondCluster({ ...opened, clock, peers: network.peers, dataDirectory: dataDir, onFound: fail });
-  await second.admit(settings.forceNewCluster === true);
-  network.onStranger?.((id, urls) => second.calledBy(id, urls));
+  const origin = new OriginCheck({
+    member,
+    settings,
+    isForced: settings.forceNewCluster === true && isRestart,
+    clock,
+    logger: log.named('before-serving/origin-check.ts'),
+    peers: network.peers,
+    callers: network.callers,
+    hashOf: (urls, revision, timeoutMs) => network.peers.hashOf(urls, askerOf(opened), revision, timeoutMs),
+  });
+  await unlessAborted(origin.admit(), signal);
   const isElsewhere = async (id: bigint, urls: readonly string[]) =>
     isReachable(id) && !(await network.peers.view(urls, membersTimeoutMs).catch(() => false));
   const logger = log.named('assembly/peer-url-update.ts');
@@ -98,22 +124,11 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
       confirmKeys: (revision) => corruption.confirmKeys(revision),
       milestonesOf: (urls, timeoutMs) => network.peers.milestones(urls, timeoutMs),
     });
+  if (backups) await unlessAborted(requireNoOwnBackups({ member, settings, backups, clock, log }), signal);
   const onDefragmenting = (isUnderWay: boolean) => network.onDefragmenting?.(isUnderWay);
   const defragmenter = new Defragmenter(member, { ...defragmenting, onDefragmenting });
   await network.listen({ member, defragmenter, backups });
 
-  const origin = new SameOrigin({
-    clock,
-    memberId: member.id,
-    fingerprint,
-    fingerprintOf: (id) => network.fingerprintOf(id),
-    async ask(id, timeoutMs) {
-      const view = await viewOf(network.peers, member.state.membership.get(id)?.peerUrls ?? [], timeoutMs);
-      return view.clusterId === member.clusterId ? view.fingerprint : undefined;
-    },
-    voterIds: () => member.state.membership.voters().map(({ id }) => id),
-    onRefused: fail,
-  });
   // These ask the others at their stored URLs.
   lifecycle.runTasks(urlUpdate?.isUnderWay ? 'serving' : 'started', { corruption, backups });
   lifecycle.runTasks('started', {
@@ -136,7 +151,7 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
   member.start();
   network.servePeers(member, backups);
 
-  const ready = mayServe(member, second, urlUpdate, origin)
+  const ready = mayServe(member, urlUpdate, origin)
     .then((may) => may && storeAdvertisedPeerUrls(member, settings.peerUrls, logger).then(() => true))
     .catch(fail)
     // A member that has ended or was stopped while waiting never serves clients.
@@ -147,18 +162,20 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
   return { ready, ended, isUnused, stop: () => (stopped ??= stopMember(member, network, flush)) };
 }
 
-function corruptionChecks(
-  { settings, machine, network }: Start,
-  { member, fingerprint, isReachable, announces, runsEtcd }: OpenedMember,
-): CorruptionChecks {
+/** Members of another origin refuse a request for a hash. */
+function askerOf({ member, fingerprint }: OpenedMember) {
+  return { clusterId: member.clusterId, fingerprint, origin: member.gate.shown };
+}
+
+function corruptionChecks({ settings, machine, network }: Start, opened: OpenedMember): CorruptionChecks {
+  const { member, isReachable, announces, runsEtcd } = opened;
   const { corruptCheckMs, compactHashCheckMs } = settings;
-  const asker = { clusterId: member.clusterId, fingerprint };
   const logger = machine.log.named('member/corruption.ts');
   const { etcd } = network.peers;
   return new CorruptionChecks(member, {
     clock: machine.clock,
     logger,
-    hashOf: (urls, revision, timeoutMs = hashMsMin) => network.peers.hashOf(urls, asker, revision, timeoutMs),
+    hashOf: (urls, revision, timeoutMs = hashMsMin) => network.peers.hashOf(urls, askerOf(opened), revision, timeoutMs),
     etcd: etcd && { runsEtcd: etcd.runsEtcd, openKeys: (urls) => etcd.openKeys(urls, member.clusterId) },
     includesEtcd: etcd && (() => member.state.membership.list().some(({ id }) => runsEtcd(id))),
     responds: (urls) =>
@@ -168,7 +185,8 @@ function corruptionChecks(
       ),
     ranges: {
       canAnswer: (id) => isReachable(id) && announces(id, hashesRanges),
-      hashOf: (urls, question, timeoutMs = rangeTimeoutMs) => network.peers.hashOf(urls, asker, question, timeoutMs),
+      hashOf: (urls, question, timeoutMs = rangeTimeoutMs) =>
+        network.peers.hashOf(urls, askerOf(opened), question, timeoutMs),
     },
     states: {
       logger,
@@ -183,14 +201,9 @@ function corruptionChecks(
 }
 
 /** Resolves once the member has published itself, which requires a quorum, and the cluster has a version. */
-async function mayServe(
-  member: Member,
-  second: SecondCluster,
-  urlUpdate: PeerUrlUpdate | undefined,
-  origin: SameOrigin,
-) {
+async function mayServe(member: Member, urlUpdate: PeerUrlUpdate | undefined, origin: OriginCheck) {
   if (!(await member.publish())) return false;
   if (urlUpdate && !(await urlUpdate.store())) return false;
   await member.version.decided();
-  return (await second.confirm()) && origin.confirm();
+  return origin.confirm();
 }

@@ -137,7 +137,8 @@ export async function isDataMounted({ disk, repair }: BootOptions, layout: DataL
 
 /** A member that was added gets its first entries from the leader, even if its flags have changed since. */
 async function founded({ bootstrap: { state, members } }: BootOptions, log: BootedLog): Promise<BootedLog> {
-  if (state !== 'new' || !members.some(({ id }) => id === log.memberId)) return log;
+  // One that joins a restored cluster has its fingerprint, and must never begin with an empty database.
+  if (state !== 'new' || log.fingerprint || !members.some(({ id }) => id === log.memberId)) return log;
   const { hardState, entries } = foundingLog(members);
   await log.wal.append(hardState, entries);
   return { ...log, hardState, entries, beganEmpty: true };
@@ -178,6 +179,11 @@ function withoutSyncs<Target extends Pick<Disk, 'open' | 'urgent'>>(disk: Target
   const open: Disk['open'] = async (path, mode) =>
     replacing(await disk.open(path, mode), { sync: async () => {}, writeDurably: undefined });
   return replacing(disk, { open, urgent: disk.urgent && withoutSyncs(disk.urgent) } as Record<keyof Target, unknown>);
+}
+
+/** Whether no leader has written to the log: it has at most what a founder or a restore writes by itself. */
+export function isUnused({ entries, snapshot }: BootedLog): boolean {
+  return (entries.at(-1) ?? snapshot).term <= foundingTerm;
 }
 
 /**

@@ -1,4 +1,5 @@
 import { assert } from '@quorate/ports';
+import { type RestoreMarker, readRestoreMarker } from '@quorate/snapshot/internal';
 import { hasWal } from '@quorate/wal';
 import { FatalMemberError, mismatchAdvice } from '../state/member-error.ts';
 import type { StateDelegate } from '../state/member-state.ts';
@@ -6,7 +7,7 @@ import type { BootedLog, MemberDirectory, MemberFiles } from './boot-log.ts';
 import type { BootOptions } from './boot-options.ts';
 import { type DataLayout, dataLayout } from './data-layout.ts';
 import { type Action, decide, type Found } from './decide.ts';
-import { inspect, inspectFailure, inspectWithoutLog } from './findings.ts';
+import { inspect, inspectFailure, inspectWithoutLog, withoutRestore } from './findings.ts';
 import { successorOfFounder, successorOfRemoved } from './join/bootstrap.ts';
 import type { InitialCluster, Joiner, MemberBootstrap } from './join/joiner.ts';
 import { Rejoin } from './join/rejoin.ts';
@@ -52,6 +53,8 @@ class Boot {
   #initial: Promise<InitialCluster> | undefined;
   #successor: MemberBootstrap | undefined;
   #hasFetched = false;
+  /** Whether the others have confirmed that an unattended restore is this member's first start. */
+  #usesRestore = false;
 
   constructor(options: BootOptions, delegate: StateDelegate) {
     const layout = dataLayout(options.dataDirectory, options.walDirectory);
@@ -136,6 +139,7 @@ class Boot {
     join: async () => {
       const bootstrap = this.#successor ?? this.#rejoin?.identity ?? this.#options.bootstrap;
       this.#rejoin = undefined;
+      await this.#settleRestore(bootstrap);
       // A disk may have been mounted while the member waited for the others.
       const found = await this.#lookAgain();
       if (found.log !== 'none' || found.database !== 'none') return found;
@@ -151,6 +155,7 @@ class Boot {
     await this.close();
     await requireFinishedRestore(options.disk, layout);
     if (!(await hasWal(options.disk, layout.walDirectory))) return inspectWithoutLog(options, layout);
+    if (await this.#unattendedRestore()) return withoutRestore(options, layout);
     if (this.#initial) this.#joiner.onFounding(false);
     try {
       this.#files = await openFiles(options, this.#directory, true);
@@ -183,6 +188,25 @@ class Boot {
     this.#initial ??= this.#joiner.initialCluster();
     this.#rejoin ??= new Rejoin({ ...this.#options, ...this.#directory, joiner: this.#joiner }, await this.#initial);
     return this.#rejoin;
+  }
+
+  /** Only a member with `--auto-replace` waits for all others before its first start. */
+  async #unattendedRestore(): Promise<RestoreMarker | undefined> {
+    const { disk, autoReplace, forceNewCluster, joiner } = this.#options;
+    if (!autoReplace || forceNewCluster || !joiner || this.#usesRestore) return undefined;
+    const marker = await readRestoreMarker(disk, this.#directory.layout.memberDirectory);
+    return marker?.isUnattended && marker;
+  }
+
+  /** Keeps an unattended restore if the member is a founder of its cluster, and otherwise sets it aside. */
+  async #settleRestore({ state, memberId, fingerprint }: MemberBootstrap): Promise<void> {
+    const marker = await this.#unattendedRestore();
+    if (!marker) return;
+    const isFounder = memberId === (await this.#initial)?.founding?.memberId;
+    this.#usesRestore = state === 'new' || (isFounder && fingerprint === marker.fingerprint);
+    if (this.#usesRestore) return;
+    const paths = await setAside(this.#options.disk, this.#directory.layout);
+    this.#joiner.logger.warn('set a restored snapshot aside, because the cluster has gone on since', { paths });
   }
 
   /** A disk may be mounted, or files put back, at any time. What the others have said was about the files before. */

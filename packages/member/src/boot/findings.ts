@@ -36,6 +36,15 @@ export async function inspectWithoutLog(options: BootOptions, layout: DataLayout
     : { ...found, database: 'unread' };
 }
 
+/**
+ * `snapshot restore --if-missing` fills any directory that is empty, also that of a member which has lost its disk.
+ * So until the others have said that it has never run, the member counts as one without data.
+ */
+export function withoutRestore(options: BootOptions, { dataDirectory }: DataLayout): Found {
+  const problem = `${dataDirectory} has only what "snapshot restore --if-missing" has put there`;
+  return { ...settingsOf(options), log: 'none', database: 'none', past: 'none', problem };
+}
+
 /** The log could not be opened. Throws `error` unless it is about what the log holds. */
 export async function inspectFailure(options: BootOptions, layout: DataLayout, error: unknown): Promise<Found> {
   const isDamaged = error instanceof WalError && damagedLogCodes.includes(error.code);

@@ -1,28 +1,38 @@
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { shellWord } from '@quorate/ports/internal';
 import { ConfChange, ConfChangeType, Entry, EntryType, type HardState, hexId } from '@quorate/protocol';
 import { encodeConfigChangeContext } from '@quorate/snapshot';
 import { Membership, membershipChangeOf } from '../state/cluster/membership.ts';
 import { FatalMemberError, MemberError } from '../state/member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
-import type { BootedLog } from './boot-log.ts';
+import type { BootedLog, MemberFiles } from './boot-log.ts';
 import type { BootOptions } from './boot-options.ts';
+import type { PeerAddress } from './join/joiner.ts';
+import { originOf } from './settle-origin.ts';
+
+/** Time for another member to show that it has a quorum, in milliseconds. */
+const quorumTimeoutMs = 2000;
 
 /**
  * Makes this member the only one of its cluster (`--force-new-cluster`): commits its whole log, and entries that make
  * it a voter and remove all other members. Use it for disaster recovery only, because entries that this member does not
- * have are lost. Rejects with a FatalMemberError, before it writes anything, if the log does not list it as a member.
+ * have are lost. Rejects with a FatalMemberError, before it writes anything, if the log does not list it as a member,
+ * or if the others still have a quorum.
  *
  * etcd drops the entries that the member does not know to be committed. The lost members may have acknowledged them,
  * though, because a follower learns of a commit only with the next message.
  */
 export async function forceNewCluster(
-  log: BootedLog,
+  files: MemberFiles,
   state: MemberState,
   options: BootOptions,
-): Promise<{ hardState: HardState; entries: Entry[] }> {
+): Promise<{ hardState: HardState; entries: Entry[]; formerPeers: PeerAddress[] }> {
+  const { log, recovery } = files;
   const lastIndex = log.snapshot.index + log.entries.length;
   const membership = membershipAtEnd(log, state, options);
   const changes = changesToBeAlone(log.memberId, membership, options);
+  const formerPeers = formerPeersOf(log.memberId, membership, options);
+  await requireNoQuorum(formerPeers, options);
   const { term } = log.hardState;
   const added = changes.map((change, position) =>
     Entry.create({
@@ -34,9 +44,27 @@ export async function forceNewCluster(
   );
   const hardState = { ...log.hardState, commit: lastIndex + added.length };
   await log.wal.append(hardState, added);
+  // After a crash before this, the flag has not been noted either, and the next start forces again.
+  const id = Buffer.from(options.random.bytes(8)).toString('hex');
+  await recovery.note({ origin: { kind: 'forced', data: originOf(files).data, id } });
   const removed = membership.list().length - 1;
   options.logger.warn('forced a new cluster of this member alone', { removed, commit: lastIndex });
-  return { hardState, entries: [...log.entries, ...added] };
+  return { hardState, entries: [...log.entries, ...added], formerPeers };
+}
+
+/** None for a clone: one that advertises other peer URLs takes nobody's place, and leaves the original alone. */
+function formerPeersOf(ownId: bigint, membership: Membership, { joiner }: BootOptions): PeerAddress[] {
+  if (!membership.get(ownId)?.peerUrls.some((url) => joiner?.peerUrls.includes(url))) return [];
+  return membership.list().flatMap(({ id, peerUrls }) => (id === ownId ? [] : [{ id, urls: peerUrls }]));
+}
+
+async function requireNoQuorum(formerPeers: readonly PeerAddress[], { joiner }: BootOptions): Promise<void> {
+  if (!joiner) return;
+  const asked = formerPeers.map(({ urls }) => joiner.peers.catchUp(urls, quorumTimeoutMs).then(() => urls));
+  const urls = await Promise.any(asked).catch(() => undefined);
+  if (urls === undefined) return;
+  const found = `cannot force a new cluster: the member at ${urls} has a quorum without this one, whose data is unchanged`;
+  throw new FatalMemberError(`${found}. ${adviceOf('two-clusters/forced')}`);
 }
 
 /** The members once all entries of the log are applied. */

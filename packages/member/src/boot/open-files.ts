@@ -1,8 +1,7 @@
 import { type Disk, makeDurableDirectory, mark, parentOf } from '@quorate/ports';
-import { foundingTerm } from '@quorate/protocol';
 import { findReceivedDatabase, purgeReceivedDatabases } from '@quorate/snapshot';
 import { lockLog } from '@quorate/wal/internal';
-import { createLog, type MemberDirectory, type MemberFiles, openLog } from './boot-log.ts';
+import { createLog, isUnused, type MemberDirectory, type MemberFiles, openLog } from './boot-log.ts';
 import type { BootOptions } from './boot-options.ts';
 import type { DataLayout } from './data-layout.ts';
 import { requireLogOfRestore } from './matching-files.ts';
@@ -32,8 +31,7 @@ export async function openFiles(options: BootOptions, directory: MemberDirectory
       // It must not meet the log of another cluster.
       if (await disk.kind(layout.fetchedPath)) await disk.remove(layout.fetchedPath);
     }
-    const isUnused = (log.entries.at(-1) ?? log.snapshot).term <= foundingTerm;
-    if (isUnused && !recovery.log.isNew) await recovery.changeLog({ kind: 'found-unused' });
+    if (isUnused(log) && !recovery.log.isNew) await recovery.changeLog({ kind: 'found-unused' });
     await requireLogOfRestore(disk, layout, log);
     const files: MemberFiles = { layout, log, recovery, isRestart };
     await placeReceivedDatabase(options, files);

@@ -9,7 +9,9 @@ import { bootMembers } from './boot-members.ts';
 import type { BootOptions } from './boot-options.ts';
 import type { Found } from './decide.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
+import type { PeerAddress } from './join/joiner.ts';
 import { completeOldRestore, contradiction } from './matching-files.ts';
+import { settleOrigin } from './settle-origin.ts';
 
 /** A member's open files, checked against each other. */
 export interface BootedMember extends MemberFiles, Pick<BootOptions, 'bootstrap'> {
@@ -18,6 +20,8 @@ export interface BootedMember extends MemberFiles, Pick<BootOptions, 'bootstrap'
   readonly storage: MemoryStorage;
   /** The voters that an earlier release has taken for learners. */
   readonly demotedIds: readonly bigint[];
+  /** The members that this start has left behind with `--force-new-cluster`. */
+  readonly formerPeers: readonly PeerAddress[];
   /** Why the others will not replace this member, if it has asked them. */
   readonly refusal?: string | undefined;
 }
@@ -35,9 +39,11 @@ export async function openState(options: BootOptions, files: MemberFiles, delega
     const problem = contradiction(layout, log, state);
     if (problem) return await state.close().then(() => ({ database: 'foreign', problem }));
     const demotedIds = await bootMembers(options, files, state);
-    const isForced = options.forceNewCluster && isRestart;
-    const storage = raftStorage({ ...log, ...(isForced && (await forceNewCluster(log, state, options))) }, state);
-    return { booted: { layout, log, recovery, isRestart, bootstrap: options.bootstrap, state, storage, demotedIds } };
+    await settleOrigin(options, files, state);
+    const forced = options.forceNewCluster && isRestart ? await forceNewCluster(files, state, options) : undefined;
+    const storage = raftStorage({ ...log, ...forced }, state);
+    const [{ bootstrap }, formerPeers] = [options, forced?.formerPeers ?? []];
+    return { booted: { layout, log, recovery, isRestart, bootstrap, state, storage, demotedIds, formerPeers } };
   } catch (error) {
     await state?.close().catch(() => {});
     if (!damageIn(error)) throw error;

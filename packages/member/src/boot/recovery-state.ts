@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { assert, makeDurableDirectory, Periodic, parentOf } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot';
@@ -8,6 +9,7 @@ import { MemberError } from '../state/member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { BootOptions } from './boot-options.ts';
 import type { DataLayout } from './data-layout.ts';
+import type { Origin } from './origin.ts';
 import {
   type DatabaseCopyNote,
   type DatabaseEvent,
@@ -34,12 +36,12 @@ interface OtherNotes {
   readonly donor?: string | undefined;
   /** The member that this one has asked to replace, as JSON. Its successor has never run on this disk. */
   readonly replacing?: string | undefined;
-  /** The members of the cluster that this one has founded a second time. It must not serve. */
-  readonly firstCluster?: string | undefined;
-  /** The ids of members of a first cluster that does not count, because the operator has forced this one. */
-  readonly overruled?: readonly string[] | undefined;
-  /** What an earlier release noted in place of `overruled`. It names no member of the first cluster. */
-  readonly isForced?: boolean | undefined;
+  /** Where the cluster's data comes from, as far as the log does not show it. */
+  readonly origin?: Origin | undefined;
+  /** Why the member has given way to another cluster. It must not start. */
+  readonly yielded?: string | undefined;
+  /** Whether its last start had `--force-new-cluster`, which then does nothing more. */
+  readonly hadForceFlag?: true | undefined;
   /** The list that `--update-peer-urls` has stored, as JSON. */
   readonly updatedTo?: string | undefined;
   /** @internal The revisions in which members had other keys, by id, while no majority has said who is right. */
@@ -55,7 +57,7 @@ export type RecoveryOptions = Pick<BootOptions, 'disk' | 'clock' | 'logger' | 'f
 
 /**
  * The member's recovery state, kept in `member/recovery`: a line of JSON and its SHA-256. The file is replaced
- * atomically, and exists only while there is something to note. Earlier releases kept three notes in files of
+ * atomically. Earlier releases kept three notes in files of
  * their own, which the first change absorbs. A change counts at once in memory, and its promise resolves when it
  * is durable. Repairs are counted apart, in `member/repairs`, because operators are told to delete that file.
  */
@@ -101,7 +103,7 @@ export class RecoveryState {
       ...(diverged !== undefined &&
         owner === (own ?? owner) && { wrong: { problem, trusted: ids.match(/\w+/g) ?? [] } }),
       ...(replacing !== undefined && { replacing }),
-      ...notes,
+      ...migrated(notes),
       donor: undefined,
       owner: own ?? notes.owner,
     };
@@ -133,7 +135,13 @@ export class RecoveryState {
 
   /** Voids what was noted about an earlier log and database in the same place. */
   beginAgain(doubt?: Doubt): Promise<void> {
-    const voided = { copy: undefined, wrong: undefined, acknowledged: undefined, firstCluster: undefined };
+    const voided = {
+      copy: undefined,
+      wrong: undefined,
+      acknowledged: undefined,
+      origin: undefined,
+      yielded: undefined,
+    };
     return this.#store({ ...voided, disputed: undefined, isNew: true, doubt });
   }
 
@@ -269,6 +277,18 @@ export class RecoveryState {
     await makeDurableDirectory(this.#options.disk, parentOf(path));
     await writeDurably(this.#options.disk, parentOf(path), path, new TextEncoder().encode(text));
   }
+}
+
+/** Up to 0.4, a member noted the cluster that it had given way to, and whom a forced start had overruled. */
+function migrated(stored: Notes & { firstCluster?: string; overruled?: unknown; isForced?: unknown }): Notes {
+  const { firstCluster, overruled, isForced, ...notes } = stored;
+  const found = `this member has founded a second cluster, but is a member of a cluster with ${firstCluster}`;
+  const advice = adviceOf({ key: 'two-clusters/founder', member: 'this member', id: 'NAME' });
+  return {
+    ...(firstCluster !== undefined && { yielded: `${found}. ${advice}` }),
+    ...(overruled || isForced ? { origin: { kind: 'forced' } } : {}),
+    ...notes,
+  };
 }
 
 function hashOf(text: string): string {

@@ -2,15 +2,16 @@ import type { ClusterMember } from '@quorate/snapshot';
 import type { BootOptions } from '../boot/boot-options.ts';
 import type { AppliedEntry } from '../state/entry/applied-results.ts';
 import type { RaftLogWriter } from './loop/raft-log-writer.ts';
-import type { PeerTransport, RemoteMembers } from './peers/peer-transport.ts';
+import type { PeerGate, PeerTransport, RemoteMembers } from './peers/peer-transport.ts';
 
 export interface MemberOptions extends BootOptions {
   /** Creates the transport to the other members, once the member knows its ids. */
   readonly createTransport: (identity: {
     readonly memberId: bigint;
     readonly clusterId: bigint;
-    /** Of the data that the member's log begins with. The transport must refuse members that have another one. */
+    /** Of the data that the member's log begins with. It is all that Quorate 0.4 compares. */
     readonly fingerprint?: string | undefined;
+    readonly gate: PeerGate;
   }) => PeerTransport;
   readonly remote: RemoteMembers;
   /** Asks another member whom it knows. Without it, a member with a new log cannot learn that it has run before. */

@@ -23,6 +23,7 @@ import { RaftLoop } from './loop/raft-loop.ts';
 import { type MemberOptions, requestTimeoutMsOf } from './member-options.ts';
 import { MembershipRequests, type MembershipRequestsOptions } from './membership/membership-requests.ts';
 import { RoleCorrections } from './membership/role-corrections.ts';
+import { OriginGate } from './peers/origin-gate.ts';
 import { PeerDirectory } from './peers/peer-directory.ts';
 import { ProgressWatch } from './progress-watch.ts';
 import { contextBytes, LinearizableReads } from './read/linearizable-reads.ts';
@@ -77,7 +78,8 @@ function consensusParts(options: MemberOptions, booted: BootedMember, lifecycle:
     electionMs,
     requestTimeoutMs: requestTimeoutMsOf(options),
   };
-  const transport = options.createTransport({ memberId, clusterId, fingerprint: startingFingerprint(log) });
+  const gate = new OriginGate(booted, (): boolean => lifecycle.isAt('serving') && leadership.hasLeader);
+  const transport = options.createTransport({ memberId, clusterId, fingerprint: startingFingerprint(log), gate });
   const peers = new PeerDirectory(memberId, transport);
   const isReachable = (id: bigint) => transport.activeSinceMs(id) !== undefined;
   const node = createNode(memberId, booted, options);
@@ -104,7 +106,7 @@ function consensusParts(options: MemberOptions, booted: BootedMember, lifecycle:
   const awaited = new AwaitedVoters({ clock, disk, logger, lostMemberIds: options.lostMemberIds }, booted);
   const voting = { booted, node, loop, transport, guard, awaited };
   const abstention = new Abstention({ ...basics, ...voting, membersOf: options.membersOf });
-  const running = { basics, transport, peers, isReachable, node, loop, schedule, unappliedEntries };
+  const running = { basics, gate, transport, peers, isReachable, node, loop, schedule, unappliedEntries };
   return { ...running, leadership, successors, transfer, succession, progress, guard, awaited, abstention };
 }
 
@@ -243,6 +245,7 @@ function applyingParts(options: MemberOptions, { state, bootstrap }: BootedMembe
     applier: new Applier({ state, permissions, quota, proposeAlarm: writes.proposeAlarm, logger, onClusterVersion }),
     writes: pending,
     onApplied: options.onApplied,
+    onFirstRun: (entry) => parts.gate.onFirstRun(entry),
     // A leader has now applied all earlier entries, so it may renew and expire leases. Until then it may still have to
     // apply first entries of earlier terms.
     onTermBegun: (term) => {

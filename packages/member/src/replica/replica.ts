@@ -3,6 +3,7 @@ import type { HashKvResult } from '@quorate/mvcc-store';
 import { EntryType, hexId, type SnapshotBody } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import type { ClusterMember } from '@quorate/snapshot';
+import type { PeerAddress } from '../boot/join/joiner.ts';
 import type { BootedMember } from '../boot/open-state.ts';
 import type { RecoveryState } from '../boot/recovery-state.ts';
 import type { DatabaseRequest } from '../boot/repair/repair-options.ts';
@@ -65,6 +66,8 @@ export abstract class Replica {
   /** @internal */
   readonly lifecycle: Lifecycle;
   /** @internal */
+  readonly gate: ReplicaParts['gate'];
+  /** @internal */
   readonly progress: ReplicaParts['progress'];
   readonly #options: MemberOptions;
   readonly #booted: BootedMember;
@@ -82,6 +85,7 @@ export abstract class Replica {
     this.leadership = parts.leadership;
     this.authorization = parts.authorization;
     this.prefixQuotas = parts.prefixQuotas;
+    this.gate = parts.gate;
     this.progress = parts.progress;
     this.leases = parts.leases;
     this.membershipRequests = parts.membershipRequests;
@@ -215,6 +219,16 @@ export abstract class Replica {
   /** The fingerprint of the data that the cluster was restored from; undefined if it has none. */
   get origin(): string | undefined {
     return this.#booted.log.fingerprint;
+  }
+
+  /** @internal Where the other members are looked for, once this one has started. */
+  get peerAddresses(): readonly PeerAddress[] {
+    return this.#parts.peers.addresses;
+  }
+
+  /** @internal The members that this start has left behind with `--force-new-cluster`. */
+  get formerPeers(): readonly PeerAddress[] {
+    return this.#booted.formerPeers;
   }
 
   /** Whether the member has run before this start. */

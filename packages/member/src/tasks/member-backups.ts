@@ -12,6 +12,7 @@ import {
   readCatalogs,
   type VerifierStatus,
 } from '@quorate/backup';
+import { newestKnown, readOutlines } from '@quorate/backup/internal';
 import type { Logger } from '@quorate/ports';
 import { AlarmType, BackupStatusResponse, hex16 } from '@quorate/protocol';
 import type { MemberOptions } from '../replica/member-options.ts';
@@ -177,6 +178,13 @@ export class MemberBackups {
     const { atMs: verifiedMs = 0, revision: verifiedRevision = 0 } = lastCheck(catalogs) ?? {};
     const problem = this.status.problem ?? this.verification.problem ?? '';
     return BackupStatusResponse.create({ to: settings.to, spans, verifiedMs, verifiedRevision, problem });
+  }
+
+  /** The newest revision that the target has of this cluster's id; 0 if it has none. */
+  async newestRevision(): Promise<number> {
+    const { storage, member, clock } = this.#options;
+    const catalogs = await readOutlines(storage.target, hex16(member.clusterId), clock);
+    return Math.max(0, ...catalogs.map((catalog) => newestKnown(catalog).end.revision));
   }
 
   start(): void {

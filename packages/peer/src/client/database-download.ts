@@ -1,6 +1,6 @@
 import { readAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
-import { type PeerIdentity, requestHeaders, requireSameData } from '../identity/peer-identity.ts';
+import { type PeerIdentity, requestHeaders } from '../identity/peer-identity.ts';
 import { PeerError } from '../peer-error.ts';
 import { snapshotChunks } from '../snapshot/snapshot-chunks.ts';
 
@@ -24,12 +24,11 @@ export interface DatabaseDownload {
 export async function* downloadDatabase(http: PeerHttp, download: DatabaseDownload): AsyncGenerator<Uint8Array> {
   const response = await firstResponse(http, download);
   try {
-    const { statusCode: status = 0, headers } = response;
+    const { statusCode: status = 0 } = response;
     if (status !== 200) {
       const refusal = await readAnswer(response, http.clock, { bytesMax: refusalBytesMax, timeoutMs: answerTimeoutMs });
       throw new PeerError('status', textOf(refusal), { status });
     }
-    requireSameData(headers, download.identity);
     yield* snapshotChunks(response, http.clock);
   } finally {
     response.destroy();

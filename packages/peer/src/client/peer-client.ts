@@ -9,7 +9,7 @@ import { askerHeaders, decodeLeaseAnswer, type LeaseAnswer, type LeaseAsker } fr
 import { decodeOutcomes, encodeIntegers, type RenewalOutcome } from '../framing/renewal-batch.ts';
 import { ask, type PeerAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp, PeerRequest } from '../http/peer-request.ts';
-import { announcedFingerprint, fingerprintHeader } from '../identity/peer-identity.ts';
+import { originHeaders, type ShownOrigin, shownOrigin } from '../identity/peer-identity.ts';
 import type { HashProvenance, HashRangeRequest } from '../listener/peer-requests.ts';
 import { PeerError } from '../peer-error.ts';
 import { type DatabaseDownload, downloadDatabase } from './database-download.ts';
@@ -21,12 +21,10 @@ const answerBytesMax = 1024 * 1024;
 const leaseAnswerBytesMax = 128 * 1024 * 1024;
 
 /** A member's view of its cluster. */
-export interface RemoteCluster {
+export interface RemoteCluster extends ShownOrigin {
   readonly clusterId: bigint;
   /** The members as a JSON list. */
   readonly members: string;
-  /** Of the data that the member's log begins with, if it knows that. */
-  readonly fingerprint?: string;
   /** Checksums of its users and leases. etcd and earlier releases send none. */
   readonly digests?: string;
 }
@@ -44,12 +42,12 @@ export interface HashAnswer extends HashProvenance {
  */
 export class PeerClient {
   readonly #http: PeerHttp;
-  readonly #fingerprint: string | undefined;
+  readonly #own: ShownOrigin;
 
-  /** With this member's `fingerprint`, members that were restored from other data refuse to compare hashes. */
-  constructor(http: PeerHttp, fingerprint?: string) {
+  /** With this member's origin, members of another one refuse to compare hashes. */
+  constructor(http: PeerHttp, own: ShownOrigin = {}) {
     this.#http = http;
-    this.#fingerprint = fingerprint;
+    this.#own = own;
   }
 
   /** Gets the cluster as that member sees it. */
@@ -59,12 +57,11 @@ export class PeerClient {
     if (clusterId === undefined) {
       throw new PeerError('bad-answer', 'the member did not report its cluster id');
     }
-    const fingerprint = announcedFingerprint(answer.headers);
     const digests = answer.headers['x-quorate-digests']?.toString();
     return {
       clusterId,
       members: textOf(answer),
-      ...(fingerprint ? { fingerprint } : {}),
+      ...shownOrigin(answer.headers),
       ...(digests ? { digests } : {}),
     };
   }
@@ -179,7 +176,7 @@ export class PeerClient {
     const headers = {
       'Content-Type': 'application/json',
       'X-Etcd-Cluster-ID': hexId(clusterId),
-      ...fingerprintHeader(this.#fingerprint),
+      ...originHeaders(this.#own),
     };
     const asked = await this.#ask(urls, { path, method: 'GET', headers, body }, timeoutMs);
     const answer = documentIn(asked) as Record<string, number | undefined> & {

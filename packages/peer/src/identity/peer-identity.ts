@@ -3,8 +3,9 @@ import { clusterVersionOf, compareVersions, formatVersion, hexId, parseHexId, pa
 import { wantedEtcd } from '@quorate/protocol/internal';
 import { PeerError } from '../peer-error.ts';
 
-/** No fingerprint has more characters. A sender must not be able to fill the log. */
+/** No fingerprint and no origin has more characters. A sender must not be able to fill the log. */
 const fingerprintLengthMax = 127;
+const originLengthMax = 300;
 
 /** How a member identifies itself to its peers. */
 export interface PeerIdentity {
@@ -18,21 +19,30 @@ export interface PeerIdentity {
   readonly peerUrls: readonly string[];
   /** The kinds of log entries that it can apply, besides those that every member can. */
   readonly entryKinds?: readonly string[];
-  /**
-   * The fingerprint of the data that its log begins with, if that is known. Members that were restored from different
-   * data have the same cluster id, but must not work together.
-   */
+  /** The fingerprint of the data that its log begins with, if that is known. It is all that Quorate 0.4 compares. */
   readonly fingerprint?: string | undefined;
+  /** Where its cluster's data comes from. Members of different origins may have the same ids. It can change. */
+  readonly origin?: string | undefined;
 }
 
-/** The header with a fingerprint, for requests and responses. etcd ignores it. */
-export function fingerprintHeader(fingerprint: string | undefined): Record<string, string> {
-  return fingerprint === undefined ? {} : { 'X-Quorate-Fingerprint': fingerprint };
+/** What a member shows of its origin. etcd shows nothing. */
+export type ShownOrigin = Pick<PeerIdentity, 'fingerprint' | 'origin'>;
+
+/** Why a member that shows this must be refused, if it must. Without an id, only the origins are compared. */
+export type OriginRefusal = (id: bigint | undefined, shown: ShownOrigin) => string | undefined;
+
+/** The headers with an origin, for requests and responses. etcd ignores them. */
+export function originHeaders({ fingerprint, origin }: ShownOrigin): Record<string, string> {
+  return {
+    ...(fingerprint !== undefined && { 'X-Quorate-Fingerprint': fingerprint }),
+    ...(origin !== undefined && { 'X-Quorate-Origin': origin }),
+  };
 }
 
-/** The fingerprint that a member announces; undefined if it knows none, runs etcd or is old. */
-export function announcedFingerprint(headers: IncomingHttpHeaders): string | undefined {
-  return headerOf(headers, 'x-quorate-fingerprint')?.slice(0, fingerprintLengthMax) || undefined;
+export function shownOrigin(headers: IncomingHttpHeaders): ShownOrigin {
+  const fingerprint = headerOf(headers, 'x-quorate-fingerprint')?.slice(0, fingerprintLengthMax);
+  const origin = headerOf(headers, 'x-quorate-origin')?.slice(0, originLengthMax);
+  return { ...(fingerprint && { fingerprint }), ...(origin && { origin }) };
 }
 
 /** The headers of every request to a peer. */
@@ -43,7 +53,7 @@ export function requestHeaders(identity: PeerIdentity): Record<string, string> {
     'X-Server-Version': identity.serverVersion,
     'X-Min-Cluster-Version': identity.minClusterVersion,
     'X-PeerURLs': identity.peerUrls.join(','),
-    ...fingerprintHeader(identity.fingerprint),
+    ...originHeaders(identity),
   };
 }
 
@@ -87,6 +97,11 @@ export function senderOf(headers: IncomingHttpHeaders): bigint | undefined {
   return parseHexId(headerOf(headers, 'x-server-from') ?? '');
 }
 
+/** The cluster that a request or response names. */
+export function clusterOf(headers: IncomingHttpHeaders): bigint | undefined {
+  return parseHexId(headerOf(headers, 'x-etcd-cluster-id') ?? '');
+}
+
 /** The peer URLs that a sender gives for itself. */
 export function senderUrls(headers: IncomingHttpHeaders): string[] {
   return (headerOf(headers, 'x-peerurls') ?? '').split(',').filter((url) => url.length > 0);
@@ -122,15 +137,4 @@ export function isCompatible(headers: IncomingHttpHeaders, identity: PeerIdentit
 export function requireCompatible(headers: IncomingHttpHeaders, identity: PeerIdentity): void {
   if (!isCompatible(headers, identity)) throw new PeerError('incompatible', 'incompatible version');
   if (!isSameCluster(headers, identity.clusterId)) throw new PeerError('incompatible', 'cluster ID mismatch');
-}
-
-/** Throws a PeerError if a member of this cluster is known to have begun with other data than this one. */
-export function requireSameData(headers: IncomingHttpHeaders, { clusterId, fingerprint }: PeerIdentity): void {
-  const announced = announcedFingerprint(headers);
-  if (!fingerprint || !announced || announced === fingerprint || !isSameCluster(headers, clusterId)) return;
-  throw new PeerError(
-    'incompatible',
-    `the members were restored from different data (${announced} and ${fingerprint}); restore all of them from the ` +
-      'same snapshot or recovery point, with the same --bump-revision',
-  );
 }

@@ -1,7 +1,7 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { type Clock, type Logger, RepeatedWarning } from '@quorate/ports';
 import type { HttpPeerTransport } from '../http-peer-transport.ts';
-import { fingerprintHeader, requireSameData } from '../identity/peer-identity.ts';
+import { originHeaders } from '../identity/peer-identity.ts';
 import { sendDatabase } from './database-route.ts';
 import { MemberRoutes } from './member-routes.ts';
 import { PeerRequestError, type PeerRequests } from './peer-requests.ts';
@@ -34,10 +34,9 @@ export function peerRequestListener(options: PeerListenerOptions): RequestListen
   const raft = new RaftRoutes(options.transport, options);
   const member = new MemberRoutes(options.requests, options.transport.identity.clusterId);
   const refusals = new RefusalLog(options);
-  const fingerprint = new Map(Object.entries(fingerprintHeader(options.transport.identity.fingerprint)));
   return (request, response) => {
     const [name, value] = clusterHeader(options.transport);
-    response.setHeader(name, value).setHeaders(fingerprint);
+    response.setHeader(name, value).setHeaders(new Map(Object.entries(originHeaders(options.transport.identity))));
     void answer(findRoute(raft, member, options, request), request, response, options.transport, refusals);
   };
 }
@@ -115,23 +114,13 @@ async function answer(
     return;
   }
   try {
-    compareData(request, transport);
+    transport.requireSameOrigin(request);
     await entry.route(request, response);
   } catch (error) {
     const refusal = refusalOf(error);
     refusals.add(refusal, request, remoteAddress);
     if (!request.complete) hangUpSoon(request, response, transport.clock);
     sendError(response, refusal);
-  }
-}
-
-/** Members only get messages through requests that the other side accepts, so refusing here keeps them apart. */
-function compareData(request: IncomingMessage, transport: HttpPeerTransport): void {
-  transport.noteFingerprint(request);
-  try {
-    requireSameData(request.headers, transport.identity);
-  } catch (cause) {
-    throw new PeerRequestError(412, (cause as Error).message, { cause });
   }
 }
 

@@ -57,7 +57,7 @@ export class RaftRoutes {
   /** GET /raft/stream/KIND/ID: the peer with this id asks for a stream to read from. */
   stream(request: IncomingMessage, response: ServerResponse, kind: string, reader: string): void {
     const { identity } = this.#transport;
-    this.#noteIfForeign(request);
+    if (!this.#transport.isFromPeer(request)) this.#transport.foreignPeers.noteRequest(request);
     const handler = this.#admit(request);
     const readerId = parseHexId(reader);
     if ((kind !== 'msgapp' && kind !== 'message') || readerId === undefined) {
@@ -123,12 +123,6 @@ export class RaftRoutes {
   probing(response: ServerResponse): void {
     response.setHeader('Content-Type', 'application/json');
     response.writeHead(200).end(`${JSON.stringify({ OK: true, Now: this.#options.now().toISOString() })}\n`);
-  }
-
-  #noteIfForeign(request: IncomingMessage): void {
-    const [id, clusterId] = [senderOf(request.headers), parseHexId(String(request.headers['x-etcd-cluster-id']))];
-    if (id === undefined || clusterId === undefined || this.#transport.isFromPeer(request)) return;
-    this.#transport.foreignPeers.note({ id, clusterId, address: request.socket.remoteAddress ?? 'a unix socket' });
   }
 
   /** Accepts only peers of this cluster with a compatible version, and remembers the URLs of unknown ones. */

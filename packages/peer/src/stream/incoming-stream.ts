@@ -1,10 +1,10 @@
-import type { IncomingMessage } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { readSocket } from '@quorate/http2/internal';
 import type { Clock, Logger, Timer } from '@quorate/ports';
 import { hexId, type RaftMessage } from '@quorate/protocol';
 import { readAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
-import { type PeerIdentity, requireCompatible, streamHeaders } from '../identity/peer-identity.ts';
+import { isSameCluster, type PeerIdentity, requireCompatible, streamHeaders } from '../identity/peer-identity.ts';
 import type { PeerActivity } from '../peer-activity.ts';
 import type { PeerCounters } from '../peer-counters.ts';
 import { PeerError, requireDelivered } from '../peer-error.ts';
@@ -43,6 +43,8 @@ export interface IncomingStreamOptions {
    * A stream that receives nothing for this long counts as broken, because the writer sends heartbeats when it is idle.
    */
   readonly readTimeoutMs: number;
+  /** Why the member that has sent these headers must be refused, if it must. */
+  readonly refusal: (headers: IncomingHttpHeaders) => string | undefined;
   readonly onMessages: (messages: readonly RaftMessage[]) => void;
   /** The peer says that this member was removed from the cluster. */
   readonly onRemoved: () => void;
@@ -136,7 +138,11 @@ export class IncomingStream {
   async #check(response: IncomingMessage): Promise<void> {
     const { identity, peerId, clock } = this.#options;
     const status = response.statusCode ?? 0;
-    if (status === 200) requireCompatible(response.headers, identity);
+    const { headers } = response;
+    // A member that is starting names no cluster.
+    const refusal = isSameCluster(headers, identity.clusterId) ? this.#options.refusal(headers) : undefined;
+    if (refusal !== undefined) throw new PeerError('incompatible', refusal);
+    if (status === 200) requireCompatible(headers, identity);
     else requireDelivered(hexId(peerId), status, textOf(await readAnswer(response, clock, refusalLimits)));
   }
 

@@ -13,6 +13,7 @@ import { networks } from './topics/networks.ts';
 import { newAddresses } from './topics/new-addresses.ts';
 import { olderCopies } from './topics/older-copies.ts';
 import { options } from './topics/options.ts';
+import { origins } from './topics/origins.ts';
 import { recovery } from './topics/recovery.ts';
 import { spellings } from './topics/spellings.ts';
 import { surroundings } from './topics/surroundings.ts';
@@ -39,6 +40,7 @@ export const scenarios: readonly Scenario[] = [
   ...spellings,
   ...recovery,
   ...olderCopies,
+  ...origins,
   ...options,
   ...deployed,
   ...heldVersion,

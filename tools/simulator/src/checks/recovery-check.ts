@@ -85,7 +85,7 @@ async function checkOldCopyStops({ settings: usual, disk, clock }: Copy): Promis
   await outcome(stop(), clock);
   rollBack(disk, disk.copy(), '/restored');
   const members = [member.id, member.id + 1n].map((id) => clusterMember({ id, peerUrls: [`http://${id}:2380`] }));
-  const former = { clusterId: member.clusterId, fingerprint: member.origin, members };
+  const former = { clusterId: member.clusterId, origin: member.gate.shown, members };
   let result = 'it goes on';
   const opening = runAlone(settings, { disk, clock, former }, (end) => {
     result = end.kind === 'failed' ? String(end.error) : end.kind;

@@ -1,6 +1,6 @@
 import type { EtcdBackend, GrpcServer } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
-import type { Defragmenter, Services } from '@quorate/member/internal';
+import type { Defragmenter, PeerGate, Services } from '@quorate/member/internal';
 import type { Logger, Random } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 import type { Violations } from '../checks/violation.ts';
@@ -37,4 +37,5 @@ export interface Life {
   isFounding?: boolean;
   /** Of the data that its log begins with. */
   fingerprint?: string | undefined;
+  gate?: PeerGate;
 }

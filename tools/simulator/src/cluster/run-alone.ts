@@ -27,7 +27,7 @@ export const noNetwork: Omit<Network, 'listen'> = {
   }),
   remote: { serverVersion: refuse, renewLease: refuse, leaseTimeToLive: refuse, promote: refuse },
   peers: { view: refuse, catchUp: refuse, replace: refuse, hashOf: refuse, milestones: refuse, fetchDatabase: nobody },
-  fingerprintOf: () => undefined,
+  callers: { list: () => [], async arrived() {} },
   onFounding() {},
   servePeers() {},
   serveClients() {},
@@ -35,17 +35,14 @@ export const noNetwork: Omit<Network, 'listen'> = {
   async close() {},
 };
 
-/** How often former peers call, in milliseconds. */
+/** When former peers first call, in milliseconds: after the member has founded its cluster. */
 const callMs = 500;
 
-function callsFrom(former: ClusterView, clock: Clock): Pick<Network, 'peers' | 'onStranger'> {
-  const onStranger: Network['onStranger'] = (listener) => {
-    clock.setTimer(callMs, () => {
-      for (const { id, peerUrls } of former.members) listener(id, peerUrls);
-      onStranger?.(listener);
-    });
-  };
-  return { peers: { ...noNetwork.peers, view: async () => former, catchUp: async () => {} }, onStranger };
+function callsFrom(former: ClusterView, clock: Clock): Pick<Network, 'peers' | 'callers'> {
+  const fromMs = clock.monotonicMs() + callMs;
+  const all = former.members.map(({ id, peerUrls }) => ({ id, urls: peerUrls }));
+  const callers = { ...noNetwork.callers, list: () => (clock.monotonicMs() < fromMs ? [] : all) };
+  return { peers: { ...noNetwork.peers, view: async () => former, catchUp: async () => {} }, callers };
 }
 
 /**

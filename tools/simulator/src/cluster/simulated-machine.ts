@@ -5,6 +5,7 @@ import type { Violations } from '../checks/violation.ts';
 import type { Settings } from '../run/settings.ts';
 import type { Backups } from './backups.ts';
 import type { Life } from './member-life.ts';
+import { noNetwork } from './run-alone.ts';
 import type { MemberProcess, SimulatedMember } from './simulated-member.ts';
 import { type PeerCluster, SimulatedPeers } from './simulated-peers.ts';
 import { SimulatedTransport } from './simulated-transport.ts';
@@ -67,16 +68,16 @@ function networkOf(cluster: MachineCluster, machine: SimulatedMember, life: Life
   const peers = new SimulatedPeers(cluster, machine, life);
   cluster.repairs.starts(machine);
   return {
-    createTransport({ memberId, fingerprint }) {
+    createTransport({ memberId, fingerprint, gate }) {
       if (!life.clock.isDead) machine.id = memberId;
-      life.fingerprint = fingerprint;
+      Object.assign(life, { fingerprint, gate });
       const entryKinds = machine.isEtcd ? 'etcd' : new Set(machine.isOld ? [] : announcedEntryKinds);
       const urlsOf = (id: bigint) => cluster.members.flatMap((each) => (each.id === id ? each.url : []));
       return new SimulatedTransport(cluster.network, memberId, life, entryKinds, urlsOf);
     },
     remote: peers.remote,
     peers,
-    fingerprintOf: (id) => cluster.members.find((other) => other.id === id)?.life?.fingerprint,
+    callers: noNetwork.callers,
     onFounding(isFounding) {
       life.isFounding = isFounding;
     },

@@ -69,6 +69,7 @@ export class SimulatedPeers implements Peers {
         clusterId,
         members: state.membership.list(),
         fingerprint: callee.fingerprint,
+        origin: callee.gate?.shown,
         digests: agreement.digests,
       };
     });

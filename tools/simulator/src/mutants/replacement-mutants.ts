@@ -39,7 +39,7 @@ export const replacementMutants: readonly Mutant[] = [
     name: 'second-cluster-serves',
     bug: "kubeadm's first member founds a second cluster on an empty disk, and goes on when its former peers call",
     known: earlier,
-    edits: [{ file: 'packages/member/src/assembly/start-member.ts', find: 'second.calledBy(id, urls)', replace: '{}' }],
+    edits: [{ file: `${folder}/tasks/before-serving/origin-check.ts`, find: '...callers.list()', replace: '...[]' }],
     scenario: { settings: { ...fewClients, faultsMs: 0 }, promises: ['one cluster per id'] },
   },
   {
@@ -48,9 +48,9 @@ export const replacementMutants: readonly Mutant[] = [
     known: earlier,
     edits: [
       {
-        file: 'packages/member/src/tasks/before-serving/second-cluster.ts',
-        find: '!this.#hasSameOrigin(view)',
-        replace: 'true',
+        file: 'packages/member/src/tasks/before-serving/origin-rule.ts',
+        find: "if (rival.hasSameOrigin) return 'old-copy';",
+        replace: 'if (rival.hasSameOrigin) return undefined;',
       },
     ],
     scenario: { settings: { ...fewClients, faultsMs: 0 }, promises: ['one cluster per id'] },

@@ -4,6 +4,7 @@ import type { ClusterMember } from '@quorate/snapshot';
 import { membershipChangeOf } from '../../state/cluster/membership.ts';
 import { hasRun, isMarkedForPromotion } from '../../state/cluster/successor.ts';
 import type { BootedLog } from '../boot-log.ts';
+import { decodeOrigin } from '../origin.ts';
 import type { ClusterView, InitialCluster, Joiner, JoinPeers, MarkerFile, MemberBootstrap } from './joiner.ts';
 import { selfIn } from './report-on.ts';
 
@@ -18,9 +19,22 @@ const founderTimeoutMs = 1000;
  * member that was added to a running cluster gets its identity from that cluster. Rejects with an error that says what
  * does not match.
  */
-export function bootstrapOf(joiner: Joiner, initial: InitialCluster, walDirectory: string): Promise<MemberBootstrap> {
+export async function bootstrapOf(joiner: Joiner, initial: InitialCluster, walDirectory: string) {
   const { founding } = initial;
-  return founding ? foundingUnlessRunning(joiner, founding, walDirectory) : joining(joiner, initial, walDirectory);
+  if (!founding) return joining(joiner, initial, walDirectory);
+  return foundingUnlessRunning(joiner, founding, walDirectory, await callersOf(joiner, initial));
+}
+
+/** The peer URLs of those who call a member whose flags name only itself, as do those of a grown cluster's first. */
+export async function callersOf({ callers }: Joiner, { founding }: InitialCluster): Promise<MarkerFile['otherUrls']> {
+  if (founding?.members.length !== 1) return [];
+  await callers.arrived();
+  return callers.list().map(({ urls }) => urls);
+}
+
+/** Whether a cluster began with data. An empty member cannot be one of its founders, and can only join it. */
+export function isRestored(view: ClusterView): boolean {
+  return decodeOrigin(view).kind === 'restored';
 }
 
 /** The peer URLs of the member with this name, and of each other one. */
@@ -45,12 +59,13 @@ async function foundingUnlessRunning(
   { peers }: Joiner,
   founding: MemberBootstrap,
   walDirectory: string,
+  callerUrls: MarkerFile['otherUrls'],
   timeoutMs = founderTimeoutMs,
 ): Promise<MemberBootstrap> {
   const { memberId, clusterId, members: founders } = founding;
   const ownUrls = founders.find(({ id }) => id === memberId)?.peerUrls ?? [];
-  const others = founders.filter(({ id }) => id !== memberId);
-  const views = await Promise.allSettled(others.map(({ peerUrls }) => viewOf(peers, peerUrls, timeoutMs)));
+  const others = [...founders.flatMap(({ id, peerUrls }) => (id === memberId ? [] : [peerUrls])), ...callerUrls];
+  const views = await Promise.allSettled(others.map((urls) => viewOf(peers, urls, timeoutMs)));
   let identity = founding;
   for (const { value: view } of views.filter((each) => each.status === 'fulfilled')) {
     const { members } = view;
@@ -59,9 +74,10 @@ async function foundingUnlessRunning(
       throw new Error('this member was removed from the running cluster; add it again with "member add"');
     }
     if (!self) continue;
-    if (self.id === memberId || view.clusterId === clusterId || isMarkedForPromotion(self.id)) {
+    const isClaimed = callerUrls.length > 0 || isRestored(view);
+    if (isClaimed || self.id === memberId || view.clusterId === clusterId || isMarkedForPromotion(self.id)) {
       requireNeverStarted(self, walDirectory);
-      if (self.id !== memberId) identity = { ...view, state: 'existing', memberId: self.id };
+      if (isClaimed || self.id !== memberId) identity = { ...view, state: 'existing', memberId: self.id };
     } else if (!hasRun(self)) {
       throw new Error('this member was added to a running cluster; start it with --initial-cluster-state=existing');
     }
@@ -75,8 +91,8 @@ export async function successorOfFounder(joiner: Joiner, log: BootedLog): Promis
   const members = changes.flatMap((change) => (change.kind === 'add' ? [change.member] : []));
   const founding = { state: 'new', memberId: log.memberId, clusterId: log.clusterId, members } as const;
   // Whatever else is wrong, the running member finds it out.
-  const identity = await foundingUnlessRunning(joiner, founding, '', membersTimeoutMs).catch(noSuccessor(joiner));
-  return identity === founding ? undefined : identity;
+  const identity = await foundingUnlessRunning(joiner, founding, '', [], membersTimeoutMs).catch(noSuccessor(joiner));
+  return identity?.memberId === log.memberId ? undefined : identity;
 }
 
 /** The new member that has the URLs of a removed one in its cluster, whatever else the flags say. */

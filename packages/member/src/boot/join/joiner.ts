@@ -6,6 +6,9 @@ export interface Joiner {
   /** Whether the previous start has ended because the member is removed. */
   readonly wasRemoved?: boolean;
   readonly name: string;
+  /** `--initial-advertise-peer-urls` */
+  readonly peerUrls: readonly string[];
+  readonly callers: Callers;
   readonly mounts: Pick<Mounts, 'isMounted' | 'findWitness'>;
   readonly peers: JoinPeers;
   readonly logger: Logger;
@@ -15,6 +18,21 @@ export interface Joiner {
   onFounding(isFounding: boolean): void;
   /** Called before a log is opened or created. */
   onOpening?(bootstrap: MemberBootstrap): void;
+}
+
+/** Where another member is to be found. */
+export interface PeerAddress {
+  readonly id: bigint;
+  readonly urls: readonly string[];
+  /** Set if only its own calls say so. */
+  readonly isCaller?: boolean;
+}
+
+/** The members of any cluster that keep asking for a connection, and get none. They try ten times a second. */
+export interface Callers {
+  list(): readonly PeerAddress[];
+  /** Resolves once the peer port has been open for long enough that all of them have called. */
+  arrived(): Promise<void>;
 }
 
 /** How a member without a log starts. Ignored if there is a log. */
@@ -39,6 +57,8 @@ export interface InitialCluster {
 
 /** A cluster as one of its members sees it. */
 export interface ClusterView extends Pick<MemberBootstrap, 'clusterId' | 'members' | 'fingerprint'> {
+  /** What it shows of its origin, for `decodeOrigin`. etcd and Quorate 0.4 show none. */
+  readonly origin?: string | undefined;
   /** Checksums of its users and leases. etcd and earlier releases have none. */
   readonly digests?: string | undefined;
 }

@@ -35,6 +35,8 @@ function machine() {
     const { autoReplace = true } = changes;
     const members = new Map((changes.names ?? ['m1', 'm2', 'm3']).map((name) => [name, [name]]));
     const joiner = {
+      peerUrls: [],
+      callers: { list: () => [], async arrived() {} },
       name: 'm3',
       initialCluster: async () => ({ members, founding }),
       mounts: { isMounted: async () => true, findWitness: async () => undefined, ...changes },

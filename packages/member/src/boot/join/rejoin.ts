@@ -9,7 +9,7 @@ import { FatalMemberError } from '../../state/member-error.ts';
 import type { MemberDirectory } from '../boot-log.ts';
 import type { Findings, Found } from '../decide.ts';
 import type { RecoveryOptions } from '../recovery-state.ts';
-import { bootstrapOf, ownUrlsIn, urlsOf, viewOf } from './bootstrap.ts';
+import { bootstrapOf, callersOf, isRestored, ownUrlsIn, urlsOf, viewOf } from './bootstrap.ts';
 import type { ClusterView, InitialCluster, Joiner, MarkerFile, MemberBootstrap } from './joiner.ts';
 import { isBlank, pastIn, type Report, reportOn, type Survey, selfIn, viewsIn } from './report-on.ts';
 import { countSelfReplacements } from './set-aside.ts';
@@ -65,7 +65,8 @@ export class Rejoin {
     const [{ founding }, { view, self }] = [this.#initial, this.#report];
     assert(!self || !hasRun(self), 'one log per id: a new log gets an id that has never run');
     if (this.#bootstrapped) return this.#bootstrapped;
-    if (founding && (!self || self.id === founding.memberId)) return founding;
+    const isFounder = self?.id === founding?.memberId && !(view && isRestored(view));
+    if (founding && (!self || isFounder)) return founding;
     assert(view !== undefined, 'a member joins only a cluster that it has seen');
     return { ...view, state: 'existing', memberId: self?.id ?? 0n };
   }
@@ -151,7 +152,8 @@ export class Rejoin {
     const isFounder = this.#initial.founding !== undefined;
     const own = { isEmpty: isEmpty(found), replacing: recovery.replacing, marker: this.#marker, isFounder };
     // The flags of the first member of a cluster that grew name nobody else.
-    const known = [...new Map([...otherUrls, ...(own.marker?.otherUrls ?? [])].map((at) => [`${at}`, at])).values()];
+    const named = [...otherUrls, ...(own.marker?.otherUrls ?? []), ...(await callersOf(joiner, this.#initial))];
+    const known = [...new Map(named.map((at) => [`${at}`, at])).values()];
     joiner.onFounding(known.length > 0 && isFounder && isBlank(own) && !this.#isKnownToHaveRun);
     const viewAt = (urls: readonly string[]) => joiner.peers.view(urls, viewTimeoutMs).catch(() => undefined);
     const others = await Promise.all(known.map(async (urls) => ({ urls, view: await viewAt(urls) })));

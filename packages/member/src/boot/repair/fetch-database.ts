@@ -19,6 +19,8 @@ import { problemIn } from '../../state/database-damage.ts';
 import { installedBytesPerMsMin } from '../../state/member-state.ts';
 import { type MemberFiles, startingFingerprint } from '../boot-log.ts';
 import type { BootOptions } from '../boot-options.ts';
+import { encodeOrigin } from '../origin.ts';
+import { originOf } from '../settle-origin.ts';
 import { chooseDonors, type Donor } from './choose-donors.ts';
 import { correctFetchedMembers } from './fetched-members.ts';
 
@@ -54,7 +56,8 @@ export async function fetchDatabase(known: readonly Donor[], options: FetchOptio
   assert(repair !== undefined, 'only a member that repairs itself fetches a database');
   const isListed = ({ peerUrls }: Donor) => repair.knownPeerUrls?.some((urls) => urls.join() === peerUrls.join());
   const peers = repair.ignoresStoredUrls ? known.filter(isListed) : known;
-  const request = { memberId: log.memberId, clusterId: log.clusterId, fingerprint: startingFingerprint(log), indexMin };
+  const [{ memberId, clusterId }, origin] = [log, encodeOrigin({ ...originOf(options), status: 'starting' })];
+  const request = { memberId, clusterId, fingerprint: startingFingerprint(log), origin, indexMin };
   const repairs = await recovery.countRepairs();
   if (repairs >= (repair.repairsMax ?? repairsMaxDefault)) {
     const advice = adviceOf({ key: 'database-damaged/no-more-repairs', file: recovery.repairsPath });

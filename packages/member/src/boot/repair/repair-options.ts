@@ -8,6 +8,8 @@ export interface DatabaseRequest {
   readonly clusterId: bigint;
   /** Of the data that the member's log begins with, if that is known. */
   readonly fingerprint: string | undefined;
+  /** What the member shows of its origin. */
+  readonly origin?: string | undefined;
   /** A database that has not reached this entry is of no use. */
   readonly indexMin: number;
 }

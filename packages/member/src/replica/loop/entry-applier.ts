@@ -9,6 +9,7 @@ import type { SlowApplies } from '../../state/apply/slow-applies.ts';
 import { applyV2Request } from '../../state/apply/v2-request.ts';
 import { type MembershipChange, membershipChangeOf } from '../../state/cluster/membership.ts';
 import { trackMisfiled } from '../../state/cluster/misfiled-roles.ts';
+import { hasRun } from '../../state/cluster/successor.ts';
 import type { AppliedEntry, AppliedResults } from '../../state/entry/applied-results.ts';
 import {
   type LoggedRequest,
@@ -47,6 +48,8 @@ export interface EntryApplierOptions extends Pick<MemberOptions, 'clock' | 'logg
   readonly onApplied: ((kind: string, applied: AppliedEntry) => void) | undefined;
   /** Called for the first entry of a term, which is empty: all entries of earlier terms have been applied. */
   readonly onTermBegun: (term: number) => void;
+  /** Called with the entry in which the first member of the cluster publishes itself. */
+  readonly onFirstRun?: (entry: Uint8Array) => void;
   readonly onMemberChanged: (change: MembershipChange, member: ClusterMember) => void;
   readonly onClusterVersion: (version: string) => void;
 }
@@ -132,8 +135,11 @@ export class EntryApplier {
     // This member still has its own proposals in decoded form.
     const own = writes.find(entry.data);
     const logged = own ? (own as unknown as LoggedRequest) : unwrapRequest(entry.data);
-    if (logged.kind === 'v2') {
-      applyV2Request(logged.request, state, onClusterVersion);
+    if (logged.kind === 'v2' || logged.kind === 'clusterMemberAttrSet') {
+      const hadRun = state.membership.list().some(hasRun);
+      if (logged.kind === 'v2') applyV2Request(logged.request, state, onClusterVersion);
+      else this.#answer(own, logged, entry);
+      if (!hadRun && state.membership.list().some(hasRun)) this.#options.onFirstRun?.(entry.data);
     } else if (logged.kind === 'unsupported') {
       // Skipping it would make this member's state differ from that of the others.
       throw new FatalMemberError(

@@ -1,4 +1,5 @@
 import type { ClusterMember } from '@quorate/snapshot';
+import type { PeerAddress } from '../../boot/join/joiner.ts';
 import type { MembershipChange } from '../../state/cluster/membership.ts';
 import type { PeerTransport } from './peer-transport.ts';
 
@@ -12,7 +13,7 @@ export class PeerDirectory {
   readonly #memberId: bigint;
   readonly #transport: PeerTransport;
   /** The URLs that the transport has for each peer. */
-  readonly #urls = new Map<bigint, string>();
+  readonly #urls = new Map<bigint, readonly string[]>();
   #urlsOf: UrlsOf = storedUrls;
 
   constructor(memberId: bigint, transport: PeerTransport) {
@@ -23,6 +24,11 @@ export class PeerDirectory {
   /** Whether this is another member of the cluster. */
   has(id: bigint): boolean {
     return this.#urls.has(id);
+  }
+
+  /** Where the other members are looked for. */
+  get addresses(): PeerAddress[] {
+    return [...this.#urls].map(([id, urls]) => ({ id, urls }));
   }
 
   /** Where a member is looked for. */
@@ -56,10 +62,10 @@ export class PeerDirectory {
   #save(member: ClusterMember): void {
     const { id } = member;
     const urls = this.#urlsOf(member);
-    if (id === this.#memberId || this.#urls.get(id) === urls.join()) return;
+    if (id === this.#memberId || this.#urls.get(id)?.join() === urls.join()) return;
     if (this.#urls.has(id)) this.#transport.updatePeer(id, urls);
     else this.#transport.addPeer(id, urls);
-    this.#urls.set(id, urls.join());
+    this.#urls.set(id, urls);
   }
 
   #remove(id: bigint): void {

@@ -32,6 +32,17 @@ export interface PeerTransport {
   stop(): Promise<void>;
 }
 
+/** Decides with whom a transport exchanges messages. */
+export interface PeerGate {
+  /** What the member shows of its origin, with every request and response. */
+  readonly shown: string;
+  /** Why a member that shows this must be refused, if it must. Without an id, only the origins are compared. */
+  refusal(
+    id: bigint | undefined,
+    shown: { origin?: string | undefined; fingerprint?: string | undefined },
+  ): string | undefined;
+}
+
 /** The member that forwards a question to the leader, and its raft term when it does. */
 export interface Asker {
   readonly memberId: bigint;

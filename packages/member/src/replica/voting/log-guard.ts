@@ -32,10 +32,8 @@ export class LogGuard {
   /** Whether raft may see a message: it agrees with the log, and so did all before it. */
   admits(message: RaftMessage): boolean {
     const node = this.#node;
-    const { layout, recovery, state } = this.#booted;
+    const { layout } = this.#booted;
     if (this.#hasEnded) return false;
-    // The leader of a cluster that the operator has overruled shows nothing about this log.
-    if (recovery.notes.overruled?.includes(hexId(message.from)) && !state.membership.get(message.from)) return false;
     // Only a member on a fork of the log acknowledges more than its leader has.
     if (message.type === MessageType.MsgAppResp && !message.reject && message.index > node.committedIndex) {
       return message.term < overrulingTerms || message.index <= node.basicStatus().lastIndex;

@@ -129,7 +129,10 @@ it("a leader's snapshot is a copy too, until all voters have the same keys", asy
   await cluster.clock.advance(5000);
   expect(late.member.databaseNotes.copy?.from).toBe(cluster.leader.id.toString(16));
   await other.start();
-  await cluster.clock.runUntil(() => !late.disk.paths().includes('/data/member/recovery'), 60_000);
+  await cluster.clock.runUntil(
+    () => !Buffer.from(late.disk.contents('/data/member/recovery') ?? []).includes('"copy"'),
+    60_000,
+  );
   expect(await cluster.finish(late.member.hashForPeer(0))).toMatchObject({ isCopy: false });
 });
 

@@ -310,8 +310,11 @@ export const ofQuorum: readonly Fault[] = [
       const [a, b, c] = await signals.watch(await world.cluster());
       await a.stop();
       await a.wipe();
+      // It would found nothing while they call, and give way to them while it is empty.
+      for (const other of [b, c]) route(world, 'add', other, a);
       a.start([a]);
-      await a.ready();
+      await writes([a]);
+      for (const other of [b, c]) route(world, 'del', other, a);
       await signals.raised(/^m1 does not belong to the cluster of m2 and m3/);
       signals.members = [a];
       await signals.named(/takes m1 for one of its members/);
