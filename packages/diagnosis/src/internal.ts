@@ -32,8 +32,11 @@ export {
   hexId,
   plural,
 } from './checks/format.ts';
+export { joinFlags } from './checks/join-flags.ts';
+export { lostQuorumPlan } from './checks/lost-quorum.ts';
 export { type Histogram, histogramOf, quantileBetween, readMetrics, type Sample } from './checks/metrics-text.ts';
 export { readCluster } from './checks/read-cluster.ts';
+export { leaderlessView, memberIdIn } from './checks/read-leaderless.ts';
 export { recoveryFindingsIn } from './checks/recovery-findings.ts';
 export { stopAnswersOf } from './checks/stop-answers.ts';
 export { wayBackOf } from './checks/way-back.ts';

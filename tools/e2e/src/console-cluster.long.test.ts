@@ -117,10 +117,11 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     const { page, complaints } = window;
     await page.getByRole('button', { name: 'Add member' }).click();
     await page.getByLabel('Peer URL').fill(` ${added.peerUrl} `);
+    await page.getByLabel('Name, for those flags').fill('m4');
     await page.getByRole('dialog').getByRole('button', { name: 'Add' }).click();
     await page.getByText('The member was added.').waitFor();
     const finding = page.locator('details', { hasText: 'was added, but never started.' });
-    const flags = finding.locator('code', { hasText: /^--initial-cluster-state existing .* --initial-advertise-peer/ });
+    const flags = finding.locator('code', { hasText: /^--name=NAME .* --initial-advertise-peer/ });
     await finding.locator('summary').focus();
     expect(await flags.isVisible()).toBe(false);
     await page.keyboard.press('Enter');
@@ -129,9 +130,11 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
     expect(await page.evaluate('document.activeElement.textContent')).toBe('Copy');
     await page.getByText('Learner, never started').waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
-    added.start([...cluster.members, added], 'existing');
+    const shown = page.locator('.notice code', { hasText: /^--name=m4 / });
+    added.startWith(String(await shown.textContent()).split(' '));
     await added.ready();
     await rowOf(page, 'm4').getByText('Learner', { exact: true }).waitFor();
+    await shown.waitFor({ state: 'detached' });
     expect(await act(page, 'm4', 'Promote')).toContain('Then 4 members vote, and 1 of them may fail.');
     await page.getByText('m4 is a voting member.').waitFor();
     expect(await act(page, 'm4', 'Remove')).toContain('Then 3 members vote, and 1 of them may fail.');
@@ -177,11 +180,28 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
       },
       { timeout: 60_000 },
     );
-    lost.restart();
+    // Its own flags name only itself, as those of a first member do.
+    const flags = String(await page.locator('.notice code', { hasText: /^--name=m3 / }).textContent());
+    lost.startWith([`--initial-cluster=m3=${lost.peerUrl}`, ...flags.split(' ')]);
     await lost.log.waitFor('promoting it', 60_000);
     await rowOf(page, 'm3')
       .getByText(/^(Follower|Leader)$/)
       .waitFor();
+  });
+
+  it('names the best survivor without a quorum, with commands to copy', async () => {
+    await using pair = await Cluster.start([{}, { name: "it's$(x)" }]);
+    const [survivor, lost] = pair.members as [MemberProcess, MemberProcess];
+    await using window = await openConsole(survivor.endpoint, 'cluster');
+    const { page } = window;
+    await lost.stop('SIGKILL');
+    const finding = page.locator('details', { hasText: 'go on from m1' });
+    await finding.locator('summary').click();
+    await finding.getByText('It has every write that was acknowledged.').waitFor();
+    expect(await finding.locator('.command code').allInnerTexts()).toContain(
+      `quoratectl --endpoints ${survivor.endpoint} member replace --peer-urls=${lost.peerUrl} 'it'"'"'s$(x)'`,
+    );
+    expect(await accessibilityProblems(page)).toEqual([]);
   });
 
   it('deletes the history, and says when a member has been defragmented', async () => {

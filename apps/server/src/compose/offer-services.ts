@@ -112,7 +112,7 @@ export async function offerServices(
     memberMetrics(member, { quotaBytes, featureGates: config.featureGates }),
     storageMetrics(member),
     progressMetrics(member),
-    recoveryMetrics(member, transport.identity.peerUrls),
+    recoveryMetrics(member, transport.identity.peerUrls, (id) => transport.activeSinceMs(id) !== undefined),
     peerMetrics(transport),
     clientMetrics(services, config.metrics === 'extensive'),
     healthMetrics(health),

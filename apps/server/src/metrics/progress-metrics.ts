@@ -21,6 +21,7 @@ export function progressMetrics(member: Member): MetricGroup {
         Array.from(progress.followerLagsMs, ([id, ms]) => [{ Remote: hexId(id) }, seconds(ms)]),
       ),
       gauge('quorate_log_synced_index', 'Index of the last entry that is on disk.', () => member.syncedIndex),
+      gauge('quorate_log_synced_term', 'Term of the last entry that is on disk.', () => member.syncedTerm),
       gauge('quorate_log_in_doubt', '1 while this member may lack entries that it has acknowledged.', () =>
         Number(member.databaseNotes.log.doubt !== undefined),
       ),

@@ -7,15 +7,35 @@ import type { MetricGroup } from './metric-registry.ts';
 const peerUrlDefault = 'http://localhost:2380';
 
 /** What keeps a member from its cluster until an operator acts. None has a series while all is well. */
-export function recoveryMetrics(member: Member, advertisedPeerUrls: readonly string[]): MetricGroup {
+export function recoveryMetrics(
+  member: Member,
+  advertisedPeerUrls: readonly string[],
+  isReachable: (id: bigint) => boolean,
+): MetricGroup {
   const { membership } = member.state;
   const advertised = advertisedPeerUrls.toSorted().join();
+  const { leadership } = member;
+  // A learner never stands for election, so it keeps the id of a leader that is gone.
+  const isLed = () =>
+    leadership.hasLeader && (!membership.get(member.id)?.isLearner || isReachable(leadership.leaderId));
   return {
     families: [
       gauges('quorate_vote_withheld', 'The members that this one waits for before it votes, and why.', () => {
         const { doubt = '', awaited = [] } = member.withheldVote ?? {};
         return awaited.map((id) => [{ reason: doubt, id: hexId(id), name: membership.get(id)?.name ?? '' }, 1]);
       }),
+      gauges('quorate_leaderless_members', 'The members that this one lists, while it has no leader.', () =>
+        (isLed() ? [] : membership.list()).map(({ id, name, peerUrls, clientUrls, isLearner }) => [
+          {
+            id: hexId(id),
+            name,
+            peer_urls: peerUrls.join(),
+            client_urls: clientUrls.join(),
+            is_learner: `${isLearner}`,
+          },
+          1,
+        ]),
+      ),
       gauges('quorate_second_voter_missing', 'The only other voter was added, and has never started.', () => {
         const [other, ...more] = membership.voters().filter(({ id }) => id !== member.id);
         const isMissing = other?.name === '' && more.length === 0 && membership.voters().length === 2;

@@ -6,11 +6,13 @@ import {
   type Connection,
   readMessages,
 } from '@quorate/client/raw';
+import { shellCommand } from '@quorate/ports/internal';
 import { MemberListRequest, type MethodDescriptor, services } from '@quorate/protocol';
 import { clusterNameFlag } from '../clusters/use-saved-cluster.ts';
 import type { CommandContext } from '../command-spec.ts';
 import { outputFormat } from '../printing/print.ts';
 import { clientSettings } from './client-settings.ts';
+import { commandFlags } from './command-flags.ts';
 import { noAnswerFrom } from './connection-reasons.ts';
 import { useEnvironment } from './connection-settings.ts';
 import { explainError } from './explain-error.ts';
@@ -80,6 +82,12 @@ export class Cluster implements Disposable {
   async client(): Promise<EtcdClient> {
     const { EtcdClient } = await import('@quorate/client');
     return new EtcdClient(await this.#open());
+  }
+
+  /** A command for pasting that connects as this one has. */
+  commandFor(...words: readonly string[]): string {
+    const flags = ['--endpoints', this.endpoints.join(), ...commandFlags(this.#context, this.#settings)];
+    return shellCommand(this.#context.tool.name, ...flags, ...words);
   }
 
   get endpoints(): readonly string[] {

@@ -19,6 +19,8 @@ export interface MemberView {
   readonly error: string | undefined;
   /** Its page of metrics, which `readMetrics` parses; `undefined` if it could not be read. */
   readonly metrics?: string | undefined;
+  /** Its metrics, if it shows no status because it has had no leader since its start. */
+  readonly unreadyMetrics?: string | undefined;
   /** Whether it has stored and applied an entry that was proposed during the check; `undefined` if not known. */
   readonly keepsUp?: boolean | undefined;
   /** How often it had synced its log before that entry, if it runs a release that does not tell what it has synced. */

@@ -11,6 +11,15 @@ type AdviceAt<Of extends Level> = [Of] extends [Harmless]
   ? Advice
   : Exclude<Advice, `hint/${string}` | { readonly key: `hint/${string}` }>;
 
+/** A step of a procedure: what to do, and the command or the flags for it. */
+export interface PlannedStep {
+  readonly advice: readonly Advice[];
+  readonly command?: string;
+}
+
+/** One command, or the steps of a procedure. */
+type Remedy = string | readonly PlannedStep[];
+
 /** Something that an operator should know. Only {@link found} and {@link noted} make one. */
 export type { Finding };
 
@@ -21,24 +30,25 @@ class Finding {
   readonly text: string;
   /** The start of `text` that only states facts. It may be empty. */
   readonly seen: string;
-  /** The flags to copy from `text`, if the advice has a list of them. */
-  readonly flags: string | undefined;
   /** A shell command that helps. */
   readonly command: string | undefined;
+  /** What to do in order, if one command is not enough. */
+  readonly steps: readonly { readonly text: string; readonly command?: string }[];
   /** The alarm that was raised, if that is the problem; one of them, if several members have raised it. */
   readonly alarm: Alarm | undefined;
   /** Keeps object literals, and copies with another text, from passing as findings. */
   declare protected readonly isFromCatalogue: true;
 
-  constructor(level: Level, steps: readonly Advice[], seen: string, command?: string, alarm?: Alarm) {
+  constructor(level: Level, steps: readonly Advice[], seen: string, remedy: Remedy = [], alarm?: Alarm) {
     const [first] = steps;
     this.level = level;
     this.condition = first && conditionOf(first);
     const consequence = this.condition && first === this.condition && conditions[this.condition].consequence;
     this.text = [seen, consequence, adviceOf(...steps)].filter(Boolean).join(' ');
     this.seen = seen;
-    [this.flags] = steps.flatMap((step) => (typeof step === 'object' && 'flags' in step ? [step.flags] : []));
-    this.command = command;
+    this.command = typeof remedy === 'string' ? remedy : undefined;
+    const plan = typeof remedy === 'string' ? [] : remedy;
+    this.steps = plan.map(({ advice, ...rest }) => ({ text: adviceOf(...advice), ...rest }));
     this.alarm = alarm;
   }
 }
@@ -48,10 +58,10 @@ export function found<Of extends Level>(
   level: Of,
   advice: AdviceAt<Of> | Steps<AdviceAt<Of>>,
   seen: string,
-  command?: string,
+  remedy?: Remedy,
   alarm?: Alarm,
 ): Finding {
-  return new Finding(level, [advice].flat() as Advice[], seen, command, alarm);
+  return new Finding(level, [advice].flat() as Advice[], seen, remedy, alarm);
 }
 
 /** A finding that needs no advice. */

@@ -178,8 +178,8 @@ it('a learner that was never started is called that, with the flags that it need
   expect(others).toEqual([]);
   expect(finding?.text).toContain('The learner for http://10.0.0.4:2380 was added, but never started.');
   expect(finding?.command).toBeUndefined();
-  expect(finding?.text).toMatch(
-    /Beside its usual flags .* --initial-cluster-state existing --initial-cluster m1=\S+,NAME=http:\/\/10.0.0.4:2380 /,
+  expect(finding?.steps[0]?.command).toMatch(
+    /^--name=NAME --initial-cluster=m1=\S+,NAME=http:\/\/10.0.0.4:2380 --initial-cluster-state=existing /,
   );
 });
 
@@ -213,7 +213,7 @@ it('names of members cannot add commands to the suggested ones', () => {
   const added = { ...silent(2), name: '', peerUrls: ['http://10.0.0.2:2380'], isLearner: true };
   const view = { timeMs: 0, clusterId: 'c', servingId: '1', members: [odd, added], alarms: [] };
   const finding = findingsOf(view, () => undefined).find(({ text }) => text.includes('never started'));
-  expect(finding?.text).toContain(`--initial-cluster 'a'"'"'; reboot; '"'"'=http://a:1,`);
+  expect(finding?.steps[0]?.command).toContain(` '--initial-cluster=a'"'"'; reboot; '"'"'=http://a:1,`);
 });
 
 function shown(members: readonly MemberView[], more: Partial<ClusterView> = {}): string[] {
@@ -361,9 +361,7 @@ it('a second voter that never started cannot be removed, and a fourth can', () =
     textsOf([...members, added]).find((text) => text.includes('never started'));
   expect(adviceWith(member(1, { leaderId: '0' }))).toMatch(/restart m1 once with --force-new-cluster/);
   expect(adviceWith(member(1, { leaderId: '0' }), silent(2), silent(3))).toMatch(/only once there is a quorum again/);
-  expect(adviceWith(member(1), member(2), member(3))).toMatch(
-    /Remove it, if it is not wanted. To let it join, start it/,
-  );
+  expect(adviceWith(member(1), member(2), member(3))).toMatch(/Remove it, if it is not wanted.$/);
 });
 
 it('peer URLs that differ are updated with a command while there is a leader, and otherwise with a flag', () => {

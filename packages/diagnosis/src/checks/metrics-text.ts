@@ -14,7 +14,7 @@ export function readMetrics(text: string, names: ReadonlySet<string>): ReadonlyM
     if (match === null) continue;
     const labels: Record<string, string> = {};
     for (const [, label = '', value = ''] of (match[1] ?? '').matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g))
-      labels[label] = value;
+      labels[label] = value.replaceAll(/\\(.)/g, (_, escaped) => (escaped === 'n' ? '\n' : escaped));
     const samples = found.get(name) ?? [];
     samples.push({ labels, value: Number(match[2]?.replace('Inf', 'Infinity')) });
     found.set(name, samples);

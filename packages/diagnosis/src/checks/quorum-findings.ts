@@ -7,8 +7,11 @@ import {
   quorumOf,
   votersOf,
 } from './cluster-view.ts';
-import { joinFlags, quoratectl } from './commands.ts';
-import { type Finding, found, noted } from './finding.ts';
+import { quoratectl } from './commands.ts';
+import { type Finding, found, noted, type PlannedStep } from './finding.ts';
+import { joinStep } from './join-flags.ts';
+import { lostQuorumPlan } from './lost-quorum.ts';
+import { hasResponded } from './removal.ts';
 
 /** Whether enough members respond, and have a leader. */
 export function quorumFindings(view: ClusterView): Finding[] {
@@ -36,12 +39,12 @@ export function quorumFindings(view: ClusterView): Finding[] {
     findings.push(found('warning', 'member-down/unreachable', seen));
   } else if (spare < 0 && down.length > 0) {
     const seen = `${areDown}, and ${quorum} of ${voters.length} members are needed for writes.`;
-    findings.push(found('critical', 'member-down/no-quorum', seen));
+    findings.push(found('critical', 'member-down/no-quorum', seen, lostQuorumPlan(view)));
   } else if (down.some(({ name }) => name !== '')) {
     // A member that was never started has a finding of its own.
     const margin = spare === 0 ? 'If one more fails, writes will stop.' : `${spare} more may fail.`;
     const outlook = isLeaderless ? 'The others have no leader, and may need its vote.' : margin;
-    findings.push(found('warning', 'member-down/silent', `${areDown}. ${outlook}`));
+    findings.push(found('warning', 'member-down/silent', `${areDown}. ${outlook}`, replacementOf(down, view)));
   }
   if (isLeaderless && (spare >= 0 || down.length === 0)) {
     findings.push(found('critical', 'no-leader/anywhere', 'There is no leader, so nothing can be written.', statuses));
@@ -61,6 +64,14 @@ export function quorumFindings(view: ClusterView): Finding[] {
   ];
 }
 
+/** The steps for the first member that is down. Those for the next follow once it votes again. */
+function replacementOf(down: readonly MemberView[], view: ClusterView): PlannedStep[] {
+  const lost = down.find(({ id, name }) => name !== '' && !hasResponded(id, view));
+  if (lost === undefined || leaderOf(view.members) === undefined) return [];
+  const command = quoratectl(view, `member replace ${lost.id}`);
+  return [{ advice: [{ key: 'member-down/replace', member: lost.name }], command }, joinStep(lost, view.members)];
+}
+
 function sizeFindings(members: readonly MemberView[]): Finding[] {
   const count = votersOf(members).length;
   if (count === 1) {
@@ -78,21 +89,21 @@ function sizeFindings(members: readonly MemberView[]): Finding[] {
 
 function memberFindings(member: MemberView, view: ClusterView, hasQuorum: boolean): Finding[] {
   const { status, isLearner } = member;
+  const join = [joinStep(member, view.members)];
   if (member.name === '') {
     const seen = `The ${isLearner ? 'learner' : 'member'} for ${member.peerUrls.join(', ')} was added, but never started.${isLearner ? '' : ' It counts as a failed member.'}`;
-    const join = { key: 'member-down/join', flags: joinFlags(member.peerUrls, view.members) } as const;
-    if (hasQuorum) return [found('warning', ['member-down/unwanted', join], seen)];
+    if (hasQuorum) return [found('warning', 'member-down/unwanted', seen, join)];
     // A removal goes through the log.
     const started = votersOf(view.members).filter(({ name }) => name !== '');
     const wayBack =
       started.length === 1
         ? ({ key: 'member-down/second-voter', founder: namesOf(started) } as const)
         : 'member-down/unremovable';
-    return [found('warning', ['member-down/marker', wayBack, join], seen)];
+    return [found('warning', ['member-down/marker', wayBack], seen, join)];
   }
   if (status !== undefined || member.isRefusing || member.apart || !isLearner) return [];
   if (member.clientUrls.length === 0) {
-    return [found('warning', 'member-down/replaced', `${member.name} was replaced, and waits to be started.`)];
+    return [found('warning', 'member-down/replaced', `${member.name} was replaced, and waits to be started.`, join)];
   }
   if (isInCluster(member, view)) return [];
   return [found('warning', 'member-down/learner', `The learner ${member.name} is not responding.`)];

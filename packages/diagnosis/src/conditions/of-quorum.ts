@@ -24,13 +24,40 @@ export const ofQuorum = {
         'Mount its disk if that is missing, and start the others. Only if a majority has lost its data for good, restore a backup, or use --force-new-cluster on an intact member, which loses the writes that it lacks.',
       removed:
         'To let it join again, run `member add`, then start it with an empty data directory and --initial-cluster-state=existing. If it has a --wal-dir, that must be empty too.',
-      replaced: 'Give it its usual flags and an empty data directory. If it has a --wal-dir, that must be empty too.',
+      replaced: 'It joins as a learner.',
       marker: 'If it runs, its log says why it waits, such as for a marker file of --auto-replace.',
       unwanted: 'Remove it, if it is not wanted.',
       'second-voter':
         'Without it there is no quorum to remove it. Start it, or, if it was a mistake, restart {founder} once with --force-new-cluster, which keeps all data.',
       unremovable: 'It can be removed only once there is a quorum again, so start the other members.',
-      join: 'To let it join, start it with an empty data directory. Beside its usual flags (name, listen URLs, TLS), set these, with its name for NAME: {flags}',
+      replace: 'Only if the data of {member} is lost, and not just on a disk that is not mounted, run:',
+      join: 'Start {member} with an empty data directory, and an empty --wal-dir if it has one. Set these in its flags or its --config-file, in place of what it has:',
+      unnamed: '(NAME stands for its name.)',
+      'bring-back':
+        'First try to start {which} with the data and the flags from before. That loses nothing, and the later steps are then not needed. An empty data directory does not help. To see who runs:',
+      survivor: 'Only if that data is lost for good, go on from {member}, the best survivor: its log ends with {end}.',
+      'nothing-at-risk': 'It has every write that was acknowledged.',
+      'at-risk':
+        'It keeps the writes {kept}. Any later write that the others have acknowledged is lost, unless a backup has it.',
+      'etcd-drops':
+        'It runs etcd, which also drops the last writes that it has stored but not seen committed. Started as Quorate, it keeps them.',
+      disputed: 'Its keys differ from those of another member, and it is not known which are right, so delete no data.',
+      flawed: '{member} is ruled out, because it {flaw}.',
+      'flawed-ahead':
+        '{member} has a longer log, but {flaw}. If it repairs itself within minutes, run this check again, because it may keep more.',
+      unread:
+        'The log of {members} could not be read from here, and may have more. Run this check again where it can be.',
+      'no-survivor':
+        'No survivor has data that can be trusted. Only if the other data is lost for good, stop all members and restore a snapshot on each, which loses the writes since it was saved.',
+      'stop-all':
+        'Save these steps, which cannot be shown again. Stop {member} and copy its data directory. Make sure that nothing runs or restarts on the data of {others}, or there will be two clusters.',
+      force: 'Start {member} with this flag added, or with `force-new-cluster: true` in its --config-file.',
+      'etcd-learner': 'Use Quorate for this, because etcd crashes if it is forced on a learner.',
+      'force-once': 'Once it serves, remove the flag and restart it.',
+      'add-again': 'Add {member} again:',
+      'await-vote':
+        'Wait until this shows that {member} is not a learner, after about ten seconds. If a member runs etcd, run `member promote ID` yourself.',
+      check: 'Check the result:',
     },
     alerts: [
       {

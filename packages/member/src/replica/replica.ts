@@ -208,6 +208,15 @@ export abstract class Replica {
   }
 
   /**
+   * The term of the last entry that is on disk.
+   *
+   * @internal
+   */
+  get syncedTerm(): number {
+    return this.#booted.storage.term(this.syncedIndex) ?? 0;
+  }
+
+  /**
    * For how long the log has had something to write and finished nothing, in milliseconds.
    *
    * @internal

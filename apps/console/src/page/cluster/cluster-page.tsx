@@ -13,6 +13,7 @@ import { measure, moments, recentValue } from './measurements.ts';
 import { Members } from './members.tsx';
 import { spanMsMax } from './moments.ts';
 import { NoticeView } from './notice.tsx';
+import { StartNotice } from './start-notice.tsx';
 import { StatusLine } from './status-line.tsx';
 import { stopOutlookOf } from './stop-outlook.ts';
 
@@ -56,6 +57,7 @@ export function ClusterPage() {
         </p>
       )}
       <NoticeView />
+      <StartNotice view={view} />
       <Members view={view} stop={stop} />
       <Findings view={view} findings={findings} />
       <Charts view={view} />

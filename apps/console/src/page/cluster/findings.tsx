@@ -1,4 +1,5 @@
 import type { Finding } from '@quorate/diagnosis/internal';
+import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { Command } from '../parts/parts.tsx';
 import { mayAdminister } from '../users/own-rights.ts';
@@ -34,9 +35,9 @@ export function Findings({ view, findings }: { readonly view: ClusterView; reado
 }
 
 function FindingView({ finding, onClear }: { readonly finding: Finding; readonly onClear: (alarm: Alarm) => void }) {
-  const { level, text, seen, flags, command, alarm } = finding;
+  const { level, text, seen, steps, command, alarm } = finding;
   const headline = seen || text;
-  const advice = text.slice(headline.length).replace(flags ?? '', '');
+  const advice = text.slice(headline.length);
   const line = (
     <>
       <span class={`badge ${level}`}>{levels[level]}</span>
@@ -45,7 +46,7 @@ function FindingView({ finding, onClear }: { readonly finding: Finding; readonly
       </span>
     </>
   );
-  if (advice === '' && command === undefined) return <div class="line">{line}</div>;
+  if (advice === '' && command === undefined && steps.length === 0) return <div class="line">{line}</div>;
   return (
     <details>
       <summary class="line">{line}</summary>
@@ -55,7 +56,15 @@ function FindingView({ finding, onClear }: { readonly finding: Finding; readonly
             <Prose>{advice}</Prose>
           </p>
         )}
-        {flags && <Command>{flags}</Command>}
+        {steps.map((step, at) => (
+          <Fragment key={at}>
+            <p>
+              {steps.length > 1 && `${at + 1}. `}
+              <Prose>{step.text}</Prose>
+            </p>
+            {step.command && <Command>{step.command}</Command>}
+          </Fragment>
+        ))}
         {command && <Command>{command}</Command>}
         {alarm && mayAdminister() && (
           <button type="button" onClick={() => onClear(alarm)}>

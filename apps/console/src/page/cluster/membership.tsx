@@ -1,4 +1,4 @@
-import { quoratectl } from '@quorate/diagnosis/internal';
+import { hexId, quoratectl } from '@quorate/diagnosis/internal';
 import { call, GatewayError } from '../gateway/call.ts';
 import { nameText } from '../gateway/visible-text.ts';
 import { plural } from '../parts/format.ts';
@@ -13,6 +13,7 @@ import {
   votersOf,
 } from './cluster-state.ts';
 import { notice } from './notice.tsx';
+import { awaited } from './start-notice.tsx';
 
 export interface MemberActionProps {
   readonly member: MemberView;
@@ -22,6 +23,17 @@ export interface MemberActionProps {
 
 /** The id as the gateway's requests need it. */
 const decimal = (id: string) => BigInt(`0x${id}`).toString();
+
+interface AddResponse {
+  readonly member: { readonly ID: string };
+}
+
+/** Shows how to start a member that the cluster has just added. */
+async function awaitStart({ member }: AddResponse, name: string, event: string): Promise<void> {
+  notice.value = undefined;
+  awaited.value = { id: hexId(member.ID), name, event };
+  await refreshCluster();
+}
 
 /** Says how many failures a number of voting members tolerates. */
 function outlookFor(voterCount: number): string {
@@ -110,12 +122,12 @@ const unimplemented = 12;
 export function ReplaceMember({ member, view, onClose }: MemberActionProps) {
   const { id, name, peerUrls, isLearner } = member;
   const replace = async () => {
-    await call('cluster/member/replace', { ID: decimal(id), name, peerURLs: peerUrls, isLearner }).catch((error) => {
+    const request = { ID: decimal(id), name, peerURLs: peerUrls, isLearner };
+    const response = await call<AddResponse>('cluster/member/replace', request).catch((error) => {
       if (!(error instanceof GatewayError && error.code === unimplemented)) throw error;
       throw new Error(`This server cannot do it in one step. Run: ${quoratectl(view, `member replace ${id}`)}`);
     });
-    notice.value = `${nameText(name)} was replaced. Start it with its usual flags and an empty data directory.`;
-    await refreshCluster();
+    await awaitStart(response, name, `${nameText(name)} was replaced.`);
   };
   return (
     <Confirm title={`Replace ${nameText(name)}?`} action="Replace" isDangerous onClose={onClose} onConfirm={replace}>
@@ -132,9 +144,11 @@ export function AddMember({ view, onClose }: { readonly view: ClusterView; reado
   const voters = votersOf(view.members).length;
   const add = async (fields: FormData) => {
     const peerURLs = String(fields.get('urls')).match(/[^\s,]+/g) ?? [];
-    await call('cluster/member/add', { peerURLs, isLearner: fields.get('learner') !== null });
-    await refreshCluster();
-    notice.value = 'The member was added. Its line under Findings has the flags to start it with.';
+    const response = await call<AddResponse>('cluster/member/add', {
+      peerURLs,
+      isLearner: fields.get('learner') !== null,
+    });
+    await awaitStart(response, String(fields.get('name')).trim(), 'The member was added.');
   };
   return (
     <Confirm title="Add a member" action="Add" onClose={onClose} onConfirm={add}>
@@ -144,6 +158,10 @@ export function AddMember({ view, onClose }: { readonly view: ClusterView; reado
       <label>
         Peer URL
         <input name="urls" class="mono" required placeholder="http://10.0.0.4:2380" spellcheck={false} />
+      </label>
+      <label>
+        Name, for those flags
+        <input name="name" class="mono" pattern="[^,=]*" placeholder="db4" spellcheck={false} />
       </label>
       <label class="inline">
         <input name="learner" type="checkbox" defaultChecked />

@@ -5,6 +5,9 @@ import {
   findingsOf,
   found,
   histogramOf,
+  leaderlessView,
+  lostQuorumPlan,
+  memberIdIn,
   noted,
   quantileBetween,
   readCluster,
@@ -31,11 +34,15 @@ export interface Examination {
 /** Runs the console's checks once. */
 export async function examine(source: MemberSource, commandFlags: readonly string[]): Promise<Examination> {
   const read = await readCluster(source).catch((error: Error) => error);
-  if (read instanceof Error) return withoutMembers(source, read);
-  const view = { ...read, commandFlags, endpoints: await source.endpoints };
+  if (read instanceof Error) return withoutMembers(source, read, commandFlags);
+  const view = await withUnreadyMetrics(source, { ...read, commandFlags, endpoints: await source.endpoints });
   const logSyncMs = await timeDisks(source, view);
   const findings = findingsOf(view, (id) => logSyncMs.get(id));
-  findings.unshift(...(await ofUnreadyMembers(source, view)));
+  findings.unshift(
+    ...view.members.flatMap(({ id, name, unreadyMetrics = '' }) =>
+      recoveryFindingsIn(unreadyMetrics, name || id, view),
+    ),
+  );
   const isSeenFromOutside = view.members.some(
     ({ status, certificates = [] }) => status?.build === undefined && certificates.length > 0,
   );
@@ -49,14 +56,15 @@ export async function examine(source: MemberSource, commandFlags: readonly strin
 }
 
 /** After a start, a member shows its status only once it has a leader. */
-async function ofUnreadyMembers(source: MemberSource, view: ClusterView): Promise<Finding[]> {
+async function withUnreadyMetrics(source: MemberSource, view: ClusterView): Promise<ClusterView> {
   const unready = view.members.filter(({ status, isRefusing }) => !status && !isRefusing);
-  if (view.hasCommitted || unready.length === 0) return [];
+  if (view.hasCommitted || unready.length === 0) return view;
   const pages = await source.givenMetrics(unready.flatMap(({ clientUrls }) => clientUrls));
-  return unready.flatMap(({ id, name }) => {
-    const page = pages.find(({ text }) => memberIdIn(text) === id);
-    return recoveryFindingsIn(page?.text ?? '', name || id, view);
+  const members = view.members.map((member) => {
+    const page = unready.includes(member) ? pages.find(({ text }) => memberIdIn(text) === member.id) : undefined;
+    return page ? { ...member, unreadyMetrics: page.text } : member;
   });
+  return { ...view, members };
 }
 
 function recoveryFindingsOf(pages: readonly EndpointMetrics[]): Finding[] {
@@ -64,21 +72,44 @@ function recoveryFindingsOf(pages: readonly EndpointMetrics[]): Finding[] {
   return [...byMember.values()].toReversed().flatMap(({ endpoint, text }) => recoveryFindingsIn(text, endpoint));
 }
 
-function memberIdIn(metrics: string): string | undefined {
-  return /^etcd_server_id\{server_id="(\w+)"/m.exec(metrics)?.[1];
+function isLeaderless(metrics: string): boolean {
+  return /^(etcd_server_has_leader 0$|quorate_leaderless_members\{)/m.test(metrics);
 }
 
 /** Logging in with a password needs a quorum. The metrics do not, and say whether it is missing. */
-async function withoutMembers(source: MemberSource, error: Error): Promise<Examination> {
+async function withoutMembers(
+  source: MemberSource,
+  error: Error,
+  commandFlags: readonly string[],
+): Promise<Examination> {
   const metrics = await source.givenMetrics();
-  const leaderless = metrics.filter(({ text }) => /^etcd_server_has_leader 0$/m.test(text));
+  const leaderless = metrics.filter(({ text }) => isLeaderless(text));
   const hint = 'hint' in error && error.hint !== undefined ? `. ${error.hint}` : '';
   const seen = `There is no leader at ${leaderless.map(({ endpoint }) => endpoint).join(', ')}, so nothing can be written there, and nobody can log in with a password. Nothing else could be checked.`;
   const finding =
     leaderless.length > 0
-      ? found('critical', 'no-leader/anywhere', seen)
+      ? found(
+          'critical',
+          'no-leader/anywhere',
+          seen,
+          lostQuorumPlan({ ...(await viewOf(source, metrics)), commandFlags }),
+        )
       : noted('unchecked', `Nothing could be checked: ${error.message}${hint}`);
   return { view: undefined, findings: [finding, ...recoveryFindingsOf(metrics)], metrics };
+}
+
+/** The members that the given endpoints list in their metrics. Any of them may be a better survivor, so all are asked. */
+async function viewOf(source: MemberSource, given: readonly EndpointMetrics[]): Promise<ClusterView> {
+  const { members } = leaderlessView(given.map(({ text }) => text));
+  const urls = members.flatMap(({ clientUrls, unreadyMetrics }) => (unreadyMetrics === undefined ? clientUrls : []));
+  const isNew = (url: string) => !given.some(({ endpoint }) => endpoint === url) && !source.givenUrls.includes(url);
+  const pages = [...given, ...(await source.metricsAt(urls.filter(isNew)))];
+  const endpoints = given
+    .filter(({ endpoint }) => source.givenUrls.includes(endpoint))
+    .map(({ endpoint, text }) => ({ url: endpoint, answer: { clusterId: '', memberId: memberIdIn(text) ?? '' } }));
+  // An endpoint that the list lacks may lead the rest of the cluster.
+  const hasLeader = pages.some(({ text }) => /^etcd_server_is_leader 1$/m.test(text));
+  return { ...leaderlessView(hasLeader ? [] : pages.map(({ text }) => text)), endpoints };
 }
 
 /** How long each member takes to sync its log, in milliseconds. An idle cluster needs entries for that. */

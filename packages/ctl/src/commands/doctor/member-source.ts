@@ -127,8 +127,16 @@ export class MemberSource implements ClusterSource {
   }
 
   /** The metrics of those of the given endpoints, and of `more`, that respond. Their members need not be ready. */
-  async givenMetrics(more: readonly string[] = []): Promise<EndpointMetrics[]> {
-    const pages = [...new Set([...this.#cluster.endpoints, ...this.#metricsEndpoints, ...more])].map((endpoint) =>
+  givenMetrics(more: readonly string[] = []): Promise<EndpointMetrics[]> {
+    return this.metricsAt([...this.givenUrls, ...this.#metricsEndpoints, ...more]);
+  }
+
+  get givenUrls(): readonly string[] {
+    return this.#cluster.endpoints;
+  }
+
+  async metricsAt(urls: readonly string[]): Promise<EndpointMetrics[]> {
+    const pages = [...new Set(urls)].map((endpoint) =>
       fetchPage(endpoint, metricsOfUnreadyMember, this.#settings.tls, this.#signal()).then(
         (text) => [{ endpoint, text }],
         () => [],

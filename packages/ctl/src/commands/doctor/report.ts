@@ -32,9 +32,13 @@ export function reportText(examination: Examination): string {
       ...(agreement ? [agreement.text] : []),
       ...(wayBack ? [wayBack.text] : []),
     ],
-    ...findings.map(({ level, text, command }) => [
+    ...findings.map(({ level, text, command, steps }) => [
       `${level.toUpperCase()}: ${text}`,
       ...(command ? [`  ${command}`] : []),
+      ...steps.flatMap((step, at) => [
+        `  ${steps.length > 1 ? `${at + 1}. ` : ''}${step.text}`,
+        ...(step.command ? [`       ${step.command}`] : []),
+      ]),
     ]),
     [summaryOf(findings)],
   ];
@@ -58,11 +62,12 @@ export function reportJson(examination: Examination): GoJson {
     ...(agreement && { agreedRevision: agreement.revision }),
     ...(wayBack && { clusterVersion: wayBack.clusterVersion }),
     ...(wayBack?.isOpen !== undefined && { wayBackOpen: wayBack.isOpen }),
-    findings: examination.findings.map(({ level, condition, text, command }) => ({
+    findings: examination.findings.map(({ level, condition, text, command, steps }) => ({
       level,
       ...(condition && { condition }),
       text,
       ...(command && { command }),
+      ...(steps.length > 0 && { steps: steps.map((step) => ({ ...step })) }),
     })),
     members: answers.map(({ member, canStop, canReturn }) => ({
       id: member.id,

@@ -1,5 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
-import { shellCommand } from '@quorate/ports/internal';
+import { joinFlags } from '@quorate/diagnosis/internal';
+import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { hexId, Member, MemberAddResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
@@ -32,13 +33,18 @@ export async function memberReplace(context: CommandContext): Promise<void> {
     ? MemberAddResponse.create({ header, member: lost, members })
     : await replace(context, cluster, lost, members);
   const id = hexId(response.member?.id ?? 0n);
+  // etcd keeps no name for a member that has not started.
+  const ownName = lost.name || (name === hexId(lost.id) ? '' : name);
+  const peers = response.members.map((member) => ({ ...member, id: hexId(member.id) }));
   const answer = messageAnswer(MemberAddResponse, response, {
     simple: (out) => {
       if (!listed) out.line(`Member ${name} was added as the learner ${id}; nothing was removed.`);
       else out.line(`Member ${name} ${isWaiting ? 'is waiting to start as' : 'was replaced by'} the learner ${id}.`);
-      out.line('Start it with its usual flags and an empty data directory.');
+      out.line(adviceOf({ key: 'member-down/join', member: 'it' }));
+      out.line(`  ${joinFlags({ id, name: ownName, peerUrls: lost.peerUrls }, peers)}`);
       // Only Quorate names a member that has not started.
-      if (!response.member?.name) out.line(`When it has caught up, run: ${context.tool.name} member promote ${id}`);
+      if (!response.member?.name)
+        out.line(`When it has caught up, run: ${cluster.commandFor('member', 'promote', id)}`);
     },
   });
   await print(context, withHexIds(context, answer));
@@ -71,13 +77,7 @@ async function replace(
     });
   } catch (error) {
     if (!(error instanceof CtlError)) throw error;
-    const command = shellCommand(
-      context.tool.name,
-      'member',
-      'replace',
-      ...context.args,
-      `--peer-urls=${lost.peerUrls}`,
-    );
+    const command = cluster.commandFor('member', 'replace', ...context.args, `--peer-urls=${lost.peerUrls}`);
     throw new CtlError(error.exitCode, error.message, error.hint ?? `To try again or to continue, run: ${command}`);
   }
 }
