@@ -134,9 +134,10 @@ it('a member with other data is refused even if the leader accepts it', async ()
 
 it('a member with other data is refused even if it reaches that leader before another member calls it', async () => {
   await using stack = new AsyncDisposableStack();
-  const members = await ledByEtcd(stack);
+  // A raised revision would give it away sooner.
+  const members = await ledByEtcd(stack, '--bump-revision=0');
   const [, ours, late] = members;
-  await restore(late, members, 'two');
+  await restore(late, members, 'two', undefined, ['--bump-revision=0']);
   ours.signal('SIGSTOP');
   late.start(members);
   await late.ready('published local member').finally(() => ours.signal('SIGCONT'));
