@@ -263,7 +263,7 @@ export const ofQuorum = {
       forced:
         'To rejoin that cluster, remove --force-new-cluster. To give up its writes, stop its members, and start this one again.',
       backups:
-        'If the disk is only not mounted, mount it. Otherwise restore the data with `{command}`. To begin empty, move the data directory aside, and choose another --initial-cluster-token or --backup-to.',
+        'If the disk is only not mounted, mount it. Otherwise restore the data with `{command}`. To begin empty, choose another --backup-to.',
       mismatch:
         'Give all members the same --initial-cluster and --initial-cluster-token. If this one has data from an earlier cluster, move that aside, and start it with an empty --data-dir.',
       called:

@@ -12,7 +12,7 @@ import {
   readCatalogs,
   type VerifierStatus,
 } from '@quorate/backup';
-import { newestKnown, readOutlines } from '@quorate/backup/internal';
+import { backedUpRevision, zstd } from '@quorate/backup/internal';
 import type { Logger } from '@quorate/ports';
 import { AlarmType, BackupStatusResponse, hex16 } from '@quorate/protocol';
 import type { MemberOptions } from '../replica/member-options.ts';
@@ -180,11 +180,15 @@ export class MemberBackups {
     return BackupStatusResponse.create({ to: settings.to, spans, verifiedMs, verifiedRevision, problem });
   }
 
-  /** The newest revision that the target has of this cluster's id; 0 if it has none. */
-  async newestRevision(): Promise<number> {
+  /** The newest revision that the target has of this member's data; 0 if it has none. */
+  newestRevision(): Promise<number> {
     const { storage, member, clock } = this.#options;
-    const catalogs = await readOutlines(storage.target, hex16(member.clusterId), clock);
-    return Math.max(0, ...catalogs.map((catalog) => newestKnown(catalog).end.revision));
+    const { target, key, compression = zstd, host } = storage;
+    return backedUpRevision(
+      { target, format: { key, compression } },
+      { clusterId: hex16(member.clusterId), host },
+      clock,
+    );
   }
 
   start(): void {

@@ -2,7 +2,7 @@ import { clusterMember, type MemberEnd } from '@quorate/member';
 import type { MemberSettings } from '@quorate/member/internal';
 import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { restoreSnapshot } from '@quorate/snapshot';
-import { runAlone } from '../cluster/run-alone.ts';
+import { restoredAlone, runAlone } from '../cluster/run-alone.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { rollBack } from '../faults/damage-file.ts';
@@ -74,7 +74,7 @@ async function checkSecondCluster({ id, url, name, member }: SimulatedMember, us
 
 /** A member was restored alone, and others were added after its directory had been copied. */
 async function checkOldCopyStops({ settings: usual, disk, clock }: Copy): Promise<void> {
-  const settings = { ...usual, dataDirectory: '/restored' };
+  const settings = restoredAlone(usual, '/restored');
   await restoreSnapshot({
     disk,
     snapshotPath: '/data/member/snap/db',

@@ -35,6 +35,12 @@ export const noNetwork: Omit<Network, 'listen'> = {
   async close() {},
 };
 
+/** The flags of a member that was restored as a cluster of one. It would not start with flags that name others. */
+export function restoredAlone(settings: MemberSettings, dataDirectory: string): MemberSettings {
+  const members = new Map([[settings.name, settings.peerUrls]]);
+  return { ...settings, dataDirectory, initialCluster: { members, founding: undefined } };
+}
+
 /** When former peers first call, in milliseconds: after the member has founded its cluster. */
 const callMs = 500;
 

@@ -296,6 +296,13 @@ const scenarios: readonly Scenario[] = [
       await world.tool('etcdctl', ...command.split(' '));
       member.restart();
       await holds([member], ['probe']);
+      // After a restore, the flags may give an id that has no backups.
+      await eventually('backup', () => world.tool('etcdctl', `--endpoints=${member.endpoint}`, 'backup', 'base'));
+      await writes([member], 'later');
+      await member.stop();
+      await member.wipe();
+      member.restart(member.kind, ['--initial-cluster-token=other']);
+      await refuses(member, /has backups of this cluster/);
     },
   },
 ];
