@@ -254,6 +254,7 @@ export {
   InternalAuthenticateRequest,
   InternalRaftRequest,
   RequestHeader,
+  RevisionRaiseRequest,
 } from './gen/raft-internal.ts';
 export {
   ConfChange,

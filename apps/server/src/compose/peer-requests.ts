@@ -22,6 +22,7 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
   return {
     members: () => encodeMembers(state.membership.list()),
     digests: () => member.agreement.digests,
+    positions: () => member.positions,
     version,
     promote: async (id, authorization) => {
       try {

@@ -99,6 +99,7 @@ export class Member extends Replica {
       // Only the count would be missing. A repair reads the file again.
       if (options.repair) await booted.recovery.countRepairs().catch(() => {});
       await booted.recovery.follow(booted);
+      await parts.positions.load();
     } catch (error) {
       await Promise.allSettled([booted.log.wal.close(), booted.state.close()]);
       throw error;

@@ -76,6 +76,7 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     bootstrap: settings.initialCluster.founding ?? withoutFlags,
     membersOf: async (urls) => (await viewOf(network.peers, urls, membersTimeoutMs)).members,
     digestsOf: async (urls) => (await viewOf(network.peers, urls, membersTimeoutMs)).digests,
+    positionsOf: async (urls, timeoutMs) => (await viewOf(network.peers, urls, timeoutMs)).positions,
     repair: repairs(settings) ? repairOptions(start) : undefined,
     freeLogBytes: () => machine.freeBytes(dataLayout(settings.dataDirectory, settings.walDirectory).walDirectory),
     wrapLog: (log) => network.wrapLog?.(log, measures) ?? log,

@@ -5,6 +5,7 @@ import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, viewOf } from '../boot/join/bootstrap.ts';
 import { RecoveryState } from '../boot/recovery-state.ts';
 import { hashesRanges } from '../replica/version/entry-support.ts';
+import { hasRun } from '../state/cluster/successor.ts';
 import { damageIn } from '../state/database-damage.ts';
 import { OriginCheck } from '../tasks/before-serving/origin-check.ts';
 import { requireNoOwnBackups } from '../tasks/before-serving/own-backups.ts';
@@ -130,7 +131,10 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
   await network.listen({ member, defragmenter, backups });
 
   // These ask the others at their stored URLs.
-  lifecycle.runTasks(urlUpdate?.isUnderWay ? 'serving' : 'started', { corruption, backups });
+  lifecycle.runTasks(urlUpdate?.isUnderWay ? 'serving' : 'started', { corruption });
+  // Until a member has served, its data may be refused, or its revision raised.
+  const hasServed = member.state.membership.list().some((each) => each.id === member.id && hasRun(each));
+  lifecycle.runTasks(urlUpdate?.isUnderWay || !hasServed ? 'serving' : 'started', { backups });
   lifecycle.runTasks('started', {
     origin,
     urlUpdate,

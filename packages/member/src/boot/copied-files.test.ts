@@ -29,8 +29,11 @@ it('a member with a torn last write makes a majority while the third is down', a
   await cluster.leader.put('kept', 'v');
   await cluster.clock.advance(1000);
   const image = torn.disk.copy();
-  await cluster.leader.put('later', 'torn here');
+  // A write that is torn was never acknowledged.
+  cluster.network.intercept = ({ from }) => from === torn.id;
+  await expect(cluster.leader.put('later', 'torn here')).rejects.toThrow();
   await crash(cluster, [torn]);
+  cluster.network.intercept = undefined;
   const bytes = Buffer.from(torn.disk.contents(lastSegment(torn)) ?? []);
   torn.disk.revertTo(image);
   torn.disk.place(lastSegment(torn), bytes.subarray(0, bytes.indexOf('torn here')));

@@ -14,7 +14,7 @@ type Status = (typeof statuses)[number];
 /** All background work of a member. A test runs each kind at two sizes of data, to see that it takes short turns. */
 export type TaskName =
   | ('version' | 'roles' | 'origin' | 'urlUpdate' | 'selfPromotion' | 'dataFiles' | 'damageResponse')
-  | ('scrubber' | 'corruption' | 'backups' | 'autoCompactor' | 'autoDefragmenter');
+  | ('positions' | 'scrubber' | 'corruption' | 'backups' | 'autoCompactor' | 'autoDefragmenter');
 
 /** Background work. `stop` is called once, even without a `start`, and resolves when nothing is written any more. */
 interface Task {

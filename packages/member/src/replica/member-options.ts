@@ -18,6 +18,8 @@ export interface MemberOptions extends BootOptions {
   readonly membersOf?: (urls: readonly string[]) => Promise<readonly ClusterMember[]>;
   /** @internal Asks another member for its `Agreement.digests`. Without it, only this member's disputes count. */
   readonly digestsOf?: (urls: readonly string[]) => Promise<string | undefined>;
+  /** @internal Asks another member for its `positions`. Without it, only a leader can show a rollback. */
+  readonly positionsOf?: (urls: readonly string[], timeoutMs: number) => Promise<string | undefined>;
   /** Called when the leader changed. */
   readonly onLeaderChanged?: (leaderId: bigint, isLeader: boolean) => void;
   /** Called when a request was applied or refused. For tests. */

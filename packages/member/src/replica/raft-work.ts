@@ -37,7 +37,7 @@ export class RaftWork implements RaftLoopDelegate {
   send(messages: readonly RaftMessage[]): void {
     this.#heartbeats.sending(messages);
     this.#parts.succession.sending(messages);
-    this.#parts.transport.send(messages);
+    this.#parts.transport.send(this.#parts.raise.sendable(messages));
   }
 
   applyEntries(entries: readonly Entry[]): boolean {

@@ -33,9 +33,11 @@ import { LogSnapshots } from './snapshots/log-snapshots.ts';
 import { SnapshotExchange } from './snapshots/snapshot-exchange.ts';
 import { ClusterVersion } from './version/cluster-version.ts';
 import { batchesRenewals, EntrySupport } from './version/entry-support.ts';
+import { RevisionRaise } from './version/revision-raise.ts';
 import { Abstention } from './voting/abstention.ts';
 import { AwaitedVoters } from './voting/awaited-voters.ts';
 import { LogGuard } from './voting/log-guard.ts';
+import { PositionExchange } from './voting/position-exchange.ts';
 import { ForwardedProposals } from './write-path/forwarded-proposals.ts';
 import { PendingWrites } from './write-path/pending-writes.ts';
 import { PrefixQuotas } from './write-path/prefix-quotas.ts';
@@ -49,13 +51,15 @@ const warningApplyMsDefault = 100;
 
 export type ReplicaParts = ReturnType<typeof replicaParts>;
 type Consensus = ReturnType<typeof consensusParts>;
-type Core = Consensus & ReturnType<typeof requestParts> & ReturnType<typeof snapshotParts>;
+type Requests = ReturnType<typeof requestParts>;
+type Core = Consensus & Requests & ReturnType<typeof snapshotParts>;
 
 /** Puts a replica together from its open files. Each part gets the options and parts that it uses. Nothing runs yet. */
 export function replicaParts(options: MemberOptions, booted: BootedMember, lifecycle: Lifecycle) {
   const consensus = consensusParts(options, booted, lifecycle);
   const requests = requestParts(options, booted, consensus, (): AppliedProgress => applying.applier.progress);
-  const core: Core = { ...consensus, ...requests, ...snapshotParts(options, booted, consensus, lifecycle) };
+  const serving = { ...consensus, ...requests };
+  const core: Core = { ...serving, ...snapshotParts(options, booted, serving, lifecycle) };
   const applying = applyingParts(options, booted, core, lifecycle);
   const leases = leaseParts(options, booted, core);
   return { state: booted.state, ...core, ...applying, ...leases, ...membershipParts(options, booted, core) };
@@ -105,9 +109,10 @@ function consensusParts(options: MemberOptions, booted: BootedMember, lifecycle:
   const guard = new LogGuard(booted, node, lifecycle.fail);
   const awaited = new AwaitedVoters({ clock, disk, logger, lostMemberIds: options.lostMemberIds }, booted);
   const voting = { booted, node, loop, transport, guard, awaited };
-  const abstention = new Abstention({ ...basics, ...voting, membersOf: options.membersOf });
+  const positions = new PositionExchange({ ...basics, ...voting, disk, lifecycle, positionsOf: options.positionsOf });
+  const abstention = new Abstention({ ...basics, ...voting, positions, membersOf: options.membersOf });
   const running = { basics, gate, transport, peers, isReachable, node, loop, schedule, unappliedEntries };
-  return { ...running, leadership, successors, transfer, succession, progress, guard, awaited, abstention };
+  return { ...running, leadership, successors, transfer, succession, progress, guard, awaited, positions, abstention };
 }
 
 /** The way of reads and writes, from their authorization to their response. */
@@ -196,10 +201,15 @@ function requestParts(options: MemberOptions, booted: BootedMember, parts: Conse
 }
 
 /** What keeps the log short, and what catches up members that it has left behind. */
-function snapshotParts(options: MemberOptions, booted: BootedMember, parts: Consensus, lifecycle: Lifecycle) {
+function snapshotParts(
+  options: MemberOptions,
+  booted: BootedMember,
+  parts: Consensus & Requests,
+  lifecycle: Lifecycle,
+) {
   const { clock, disk, walSegmentBytes, walDirectory } = options;
   const { snapshotEntries, catchUpEntries, walSegmentsMax, snapshotFilesMax, freeLogBytes } = options;
-  const { basics, transport, node, loop, isReachable } = parts;
+  const { basics, transport, node, loop, isReachable, leadership, support, writes } = parts;
   const { layout, recovery, state, storage } = booted;
   const { wal, snapshot } = booted.log;
   const lagging = new LaggingMembers(clock, node, isReachable);
@@ -207,9 +217,20 @@ function snapshotParts(options: MemberOptions, booted: BootedMember, parts: Cons
   const log = { node, storage, snapshotIndex: snapshot.index };
   const retention = { snapshotEntries, catchUpEntries, walSegmentsMax, snapshotFilesMax, freeLogBytes, walDirectory };
   const exchange = new SnapshotExchange({ ...sending, wal, recovery });
-  const catchUp = new LogCatchUp({ ...sending, ...log, walSegmentBytes, loop });
   const writing = { ...basics, state, wal, onFailure: lifecycle.fail };
-  return { exchange, catchUp, snapshots: new LogSnapshots({ ...writing, ...log, ...retention, exchange, lagging }) };
+  const snapshots = new LogSnapshots({ ...writing, ...log, ...retention, exchange, lagging });
+  const raise = new RevisionRaise({
+    ...basics,
+    booted,
+    lifecycle,
+    leadership,
+    support,
+    snapshots,
+    proposeAsLeader: (...request) => writes.proposeAsLeader(loop.term, 'revisionRaise', ...request),
+  });
+  const withheldFrom = raise.withheldFrom.bind(raise);
+  const catchUp = new LogCatchUp({ ...sending, ...log, walSegmentBytes, loop, withheldFrom });
+  return { exchange, catchUp, snapshots, raise };
 }
 
 /** What applies committed entries, and follows the cluster's version. */

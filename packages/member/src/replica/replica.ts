@@ -96,7 +96,7 @@ export abstract class Replica {
     this.databaseNotes = recovery;
     this.agreement = new Agreement(parts.state, options.clock, recovery, () => this.#othersDigests());
     lifecycle.halt = () => this.#halt();
-    lifecycle.runTasks('started', { version: parts.version });
+    lifecycle.runTasks('started', { version: parts.version, positions: parts.positions });
     lifecycle.runTasks('published', { roles: { start: () => parts.roles.start(() => lifecycle.isAt('stopped')) } });
   }
 
@@ -131,7 +131,7 @@ export abstract class Replica {
   /** Publishes name and client URLs, retrying until it succeeds. Resolves with false if the member stops first. */
   async publish(): Promise<boolean> {
     const isStopped = () => this.lifecycle.isAt('stopped');
-    const { abstention, guard, leadership, reads } = this.#parts;
+    const { abstention, guard, leadership, raise, reads } = this.#parts;
     const { name, clientUrls } = this.#options;
     const catchUp = async () => {
       const isLed = await leadership.until(() => leadership.hasLeader || isStopped(), this.requestTimeoutMs);
@@ -144,7 +144,7 @@ export abstract class Replica {
       clientUrls,
       clusterId: this.clusterId,
       isStopped,
-      prepare: () => guard.fillNewLog(catchUp, isStopped),
+      prepare: () => guard.fillNewLog(catchUp, isStopped).then(() => raise.complete(catchUp)),
       nextInstall: () => this.#parts.exchange.nextInstall,
       propose: (request, raw) => this.propose('clusterMemberAttrSet', request, raw),
     });
@@ -305,6 +305,11 @@ export abstract class Replica {
       'lease-checkpoints': leaseCheckpointSeconds !== undefined && !leaseProposals.usesCheckpoints,
       'several-learners': support.learnersMax < learnersMax,
     };
+  }
+
+  /** @internal How far this member's log is synced and committed, and how far it has seen those of the others. */
+  get positions(): string {
+    return this.#parts.positions.text;
   }
 
   /** Defined while the member waits for other voters before it votes. */

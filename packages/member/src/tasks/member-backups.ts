@@ -71,6 +71,7 @@ export class MemberBackups {
   readonly #writer: BackupWriter;
   readonly #verifier: BackupVerifier;
   readonly #openedMs: number;
+  #isStarted = false;
 
   constructor(options: MemberBackupsOptions) {
     const { settings, storage, dataDir, member, isReachable, confirmKeys, clock, random, disk, log } = options;
@@ -192,13 +193,14 @@ export class MemberBackups {
   }
 
   start(): void {
+    this.#isStarted = true;
     this.#writer.start();
     if (this.#options.settings.verifyEveryMs > 0) this.#verifier.start();
   }
 
   /** Stores the last changes, if this member leads or has just led. */
   async flush(): Promise<void> {
-    await this.#writer.flush(flushMsMax);
+    if (this.#isStarted) await this.#writer.flush(flushMsMax);
   }
 
   stop(): void {

@@ -30,7 +30,8 @@ export class RepairingCluster extends TestCluster {
     const repair = this.repair && { fetchDatabase: this.#fetch.bind(this), hashOf: async (urls: readonly string[], _request: DatabaseRequest, revision: number) => this.#at(urls).member.hashForPeer(revision), damage: this.#damage, ...this.repair };
     const membersOf = async (urls: readonly string[]) => this.#at(urls).member.state.membership.list();
     const digestsOf = async (urls: readonly string[]) => this.#at(urls, false).member.agreement.digests;
-    return { ...super.optionsOf(member), scrubBytesPerSecond: 2 ** 20, repair, membersOf, digestsOf };
+    const positionsOf = async (urls: readonly string[]) => this.#at(urls).member.positions;
+    return { positionsOf, ...super.optionsOf(member), scrubBytesPerSecond: 2 ** 20, repair, membersOf, digestsOf };
   }
 
   /** Waits until a member ends because of damage, and starts it again as the server does. */

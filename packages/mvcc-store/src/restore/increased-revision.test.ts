@@ -1,5 +1,5 @@
 import { revisionKey } from '@quorate/protocol';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { markScheduled } from '../compaction/past-compactions.ts';
 import { put, range, remove } from '../testdata/requests.ts';
 import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
@@ -76,4 +76,40 @@ it('the empty record remains when later writes are compacted, and nobody reads i
   after = await after.reopen();
   expect(await hashKv(after)).toMatchObject({ hash: 2_144_844_955 });
   expect(after.store.range(range('\0', '\0')).count).toBe(1);
+});
+
+/** All that members compare, and the records of the database. */
+async function contentOf(test: TestStore) {
+  await test.clock.advance(1_000);
+  const { store } = test;
+  const { revision, compactRevision, keyCount } = store;
+  const records: string[] = [];
+  store.backend
+    .bucket('key')
+    .forEach((key, value) => void records.push(Buffer.concat([key, value ?? key]).toString('hex')));
+  const sum = await settle(test.clock, store.hashRange({ from: 0, to: revision, floor: compactRevision, summed: 1 }));
+  return { revision, compactRevision, keyCount, records, sum, hash: await hashKv(test) };
+}
+
+describe.each(histories)('with %s, a store that raises its revision while it runs', (_, hash, write) => {
+  it('has the hash of etcd', async () => {
+    const test = await openTestStore();
+    await write(test);
+    test.store.raise(test.store.revision + 1_000);
+    expect((await contentOf(test)).hash).toMatchObject({ hash });
+  });
+
+  it.each([0, 1])('stays the same as a restored one, after %i earlier restores', async (earlier) => {
+    const prepare = async () => {
+      const test = await openTestStore();
+      await write(test);
+      return earlier === 0 ? test : restoreIncreased(test);
+    };
+    const [running, restored] = [await prepare(), await restoreIncreased(await prepare())];
+    running.store.raise(running.store.revision + 1_000);
+    expect(await contentOf(running)).toEqual(await contentOf(restored));
+    for (const test of [running, restored]) await compact(test, test.store.put(put('a', 'later')).revision);
+    expect(await contentOf(running)).toEqual(await contentOf(restored));
+    expect(await contentOf(await running.reopen())).toEqual(await contentOf(await restored.reopen()));
+  });
 });

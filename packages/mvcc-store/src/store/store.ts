@@ -34,6 +34,7 @@ import { runReadTxn, type TxnHost } from '../txn/run-read-txn.ts';
 import { fetchFor } from '../txn/stored-records.ts';
 import { type CountedUsage, countLatestUsage, type UsageQuery } from '../usage/count-usage.ts';
 import { checkWrite } from '../write/check-write.ts';
+import { writeEmptyRecord } from '../write/empty-record.ts';
 import type { ChangeListener } from '../write/writing.ts';
 import { loadIndex, loadState } from './load-state.ts';
 import { CountingStoreCounters, type StoreCounters } from './store-counters.ts';
@@ -280,6 +281,18 @@ export class Store {
     const done = this.#compactor.schedule(revision);
     done.catch(() => {});
     return { done };
+  }
+
+  /**
+   * Moves on to a higher revision and compacts the history there, as a restore with `--bump-revision` and
+   * `--mark-compacted` does. For listeners it is a switch to another database.
+   *
+   * @internal
+   */
+  raise(revision: number): void {
+    writeEmptyRecord(this.#state, revision);
+    this.compact(revision);
+    for (const listener of this.#restoreListeners.all) listener();
   }
 
   /** Adds up what keys take in the database at the current revision, in slices. The time is charged to `account`. */

@@ -27,6 +27,8 @@ export interface RemoteCluster extends ShownOrigin {
   readonly members: string;
   /** Checksums of its users and leases. etcd and earlier releases send none. */
   readonly digests?: string;
+  /** How far it has seen the members' logs. etcd and earlier releases do not tell. */
+  readonly positions?: string;
 }
 
 export interface HashAnswer extends HashProvenance {
@@ -58,11 +60,13 @@ export class PeerClient {
       throw new PeerError('bad-answer', 'the member did not report its cluster id');
     }
     const digests = answer.headers['x-quorate-digests']?.toString();
+    const positions = answer.headers['x-quorate-positions']?.toString();
     return {
       clusterId,
       members: textOf(answer),
       ...shownOrigin(answer.headers),
       ...(digests ? { digests } : {}),
+      ...(positions ? { positions } : {}),
     };
   }
 

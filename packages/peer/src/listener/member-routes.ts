@@ -57,6 +57,7 @@ export class MemberRoutes {
 
   members(response: ServerResponse): void {
     if (this.#requests.digests) response.setHeader('X-Quorate-Digests', this.#requests.digests());
+    if (this.#requests.positions) response.setHeader('X-Quorate-Positions', this.#requests.positions());
     response.setHeader('Content-Type', 'application/json');
     response.writeHead(200).end(`${this.#requests.members()}\n`);
   }

@@ -35,6 +35,8 @@ export interface PeerRequests {
   members(): string;
   /** Returns checksums of the users and leases, which are sent with the members. Not in etcd. */
   digests?(): string;
+  /** Returns how far it has seen the members' logs, which is sent with them too. Not in etcd. */
+  positions?(): string;
   /** Returns the versions as a JSON document. */
   version(): string;
   /** Returns a JSON document that says how to reach this member's JSON gateway. Not in etcd. */

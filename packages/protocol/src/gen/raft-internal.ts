@@ -5,7 +5,7 @@ import { delimitedSize } from '../wire/bytes.ts';
 import { cursor } from '../wire/cursor.ts';
 import { describeField } from '../wire/describe.ts';
 import { checkFull, checkPart, checkRoom, located, skipUnknown } from '../wire/message.ts';
-import { readUint64, readUint64Bigint } from '../wire/read-integer.ts';
+import { readInt64, readUint64, readUint64Bigint } from '../wire/read-integer.ts';
 import { readLength, readTag } from '../wire/read-varint.ts';
 import { readString, utf8Size, writeString } from '../wire/text.ts';
 import { varintSize, varintSizeBigint, writeVarint, writeVarintBigint } from '../wire/write-varint.ts';
@@ -151,10 +151,12 @@ export interface InternalRaftRequest {
   clusterMemberAttrSet: ClusterMemberAttrSetRequest | undefined;
   downgradeInfoSet: DowngradeInfoSetRequest | undefined;
   downgradeVersionTest: DowngradeVersionTestRequest | undefined;
+  /** Not in etcd, which cannot apply it. The number is far from those that etcd uses. */
+  revisionRaise?: RevisionRaiseRequest | undefined;
 }
 
 export function readInternalRaftRequest(bytes: Uint8Array, start: number, end: number): InternalRaftRequest {
-  const message: InternalRaftRequest = { id: 0n, v2: undefined, range: undefined, put: undefined, deleteRange: undefined, txn: undefined, compaction: undefined, leaseGrant: undefined, leaseRevoke: undefined, alarm: undefined, leaseCheckpoint: undefined, header: undefined, authEnable: undefined, authDisable: undefined, authenticate: undefined, authStatus: undefined, authUserAdd: undefined, authUserDelete: undefined, authUserGet: undefined, authUserChangePassword: undefined, authUserGrantRole: undefined, authUserRevokeRole: undefined, authUserList: undefined, authRoleList: undefined, authRoleAdd: undefined, authRoleDelete: undefined, authRoleGet: undefined, authRoleGrantPermission: undefined, authRoleRevokePermission: undefined, clusterVersionSet: undefined, clusterMemberAttrSet: undefined, downgradeInfoSet: undefined, downgradeVersionTest: undefined };
+  const message: InternalRaftRequest = { id: 0n, v2: undefined, range: undefined, put: undefined, deleteRange: undefined, txn: undefined, compaction: undefined, leaseGrant: undefined, leaseRevoke: undefined, alarm: undefined, leaseCheckpoint: undefined, header: undefined, authEnable: undefined, authDisable: undefined, authenticate: undefined, authStatus: undefined, authUserAdd: undefined, authUserDelete: undefined, authUserGet: undefined, authUserChangePassword: undefined, authUserGrantRole: undefined, authUserRevokeRole: undefined, authUserList: undefined, authRoleList: undefined, authRoleAdd: undefined, authRoleDelete: undefined, authRoleGet: undefined, authRoleGrantPermission: undefined, authRoleRevokePermission: undefined, clusterVersionSet: undefined, clusterMemberAttrSet: undefined, downgradeInfoSet: undefined, downgradeVersionTest: undefined, revisionRaise: undefined };
   let position = start;
   let tag = 0;
   try {
@@ -395,6 +397,13 @@ export function readInternalRaftRequest(bytes: Uint8Array, start: number, end: n
           position += length;
           break;
         }
+        case 160002: {
+          const length = readLength(bytes, position, end);
+          position = cursor.position;
+          message.revisionRaise = readRevisionRaiseRequest(bytes, position, position + length, message.revisionRaise);
+          position += length;
+          break;
+        }
         default:
           position = skipUnknown(InternalRaftRequest, bytes, position, end, tag);
       }
@@ -506,6 +515,9 @@ export function sizeInternalRaftRequest(message: InternalRaftRequest): number {
   if (message.downgradeVersionTest !== undefined) {
     size += 3 + delimitedSize(sizeDowngradeVersionTestRequest(message.downgradeVersionTest));
   }
+  if (message.revisionRaise !== undefined) {
+    size += 3 + delimitedSize(sizeRevisionRaiseRequest(message.revisionRaise));
+  }
   return size;
 }
 
@@ -610,6 +622,9 @@ export function writeInternalRaftRequest(message: InternalRaftRequest, out: Uint
   if (message.downgradeVersionTest !== undefined) {
     out[at++] = 226; out[at++] = 234; out[at++] = 4; at = writeVarint(out, at, sizeDowngradeVersionTestRequest(message.downgradeVersionTest)); at = writeDowngradeVersionTestRequest(message.downgradeVersionTest, out, at);
   }
+  if (message.revisionRaise !== undefined) {
+    out[at++] = 130; out[at++] = 226; out[at++] = 9; at = writeVarint(out, at, sizeRevisionRaiseRequest(message.revisionRaise)); at = writeRevisionRaiseRequest(message.revisionRaise, out, at);
+  }
   return at;
 }
 
@@ -652,10 +667,11 @@ export const InternalRaftRequest: MessageCodec<InternalRaftRequest> = {
     describeField(1301, 'cluster_member_attr_set', 'clusterMemberAttrSet', 'clusterMemberAttrSet', 'message', { message: ClusterMemberAttrSetRequest }),
     describeField(1302, 'downgrade_info_set', 'downgradeInfoSet', 'downgradeInfoSet', 'message', { message: DowngradeInfoSetRequest }),
     describeField(9900, 'downgrade_version_test', 'downgradeVersionTest', 'downgradeVersionTest', 'message', { message: DowngradeVersionTestRequest }),
+    describeField(20000, 'revision_raise', 'revisionRaise', 'revisionRaise', 'message', { message: RevisionRaiseRequest }),
     ];
     return fieldsOfInternalRaftRequest;
   },
-  create: (init = {}) => ({ id: init.id ?? 0n, v2: init.v2, range: init.range, put: init.put, deleteRange: init.deleteRange, txn: init.txn, compaction: init.compaction, leaseGrant: init.leaseGrant, leaseRevoke: init.leaseRevoke, alarm: init.alarm, leaseCheckpoint: init.leaseCheckpoint, header: init.header, authEnable: init.authEnable, authDisable: init.authDisable, authenticate: init.authenticate, authStatus: init.authStatus, authUserAdd: init.authUserAdd, authUserDelete: init.authUserDelete, authUserGet: init.authUserGet, authUserChangePassword: init.authUserChangePassword, authUserGrantRole: init.authUserGrantRole, authUserRevokeRole: init.authUserRevokeRole, authUserList: init.authUserList, authRoleList: init.authRoleList, authRoleAdd: init.authRoleAdd, authRoleDelete: init.authRoleDelete, authRoleGet: init.authRoleGet, authRoleGrantPermission: init.authRoleGrantPermission, authRoleRevokePermission: init.authRoleRevokePermission, clusterVersionSet: init.clusterVersionSet, clusterMemberAttrSet: init.clusterMemberAttrSet, downgradeInfoSet: init.downgradeInfoSet, downgradeVersionTest: init.downgradeVersionTest }),
+  create: (init = {}) => ({ id: init.id ?? 0n, v2: init.v2, range: init.range, put: init.put, deleteRange: init.deleteRange, txn: init.txn, compaction: init.compaction, leaseGrant: init.leaseGrant, leaseRevoke: init.leaseRevoke, alarm: init.alarm, leaseCheckpoint: init.leaseCheckpoint, header: init.header, authEnable: init.authEnable, authDisable: init.authDisable, authenticate: init.authenticate, authStatus: init.authStatus, authUserAdd: init.authUserAdd, authUserDelete: init.authUserDelete, authUserGet: init.authUserGet, authUserChangePassword: init.authUserChangePassword, authUserGrantRole: init.authUserGrantRole, authUserRevokeRole: init.authUserRevokeRole, authUserList: init.authUserList, authRoleList: init.authRoleList, authRoleAdd: init.authRoleAdd, authRoleDelete: init.authRoleDelete, authRoleGet: init.authRoleGet, authRoleGrantPermission: init.authRoleGrantPermission, authRoleRevokePermission: init.authRoleRevokePermission, clusterVersionSet: init.clusterVersionSet, clusterMemberAttrSet: init.clusterMemberAttrSet, downgradeInfoSet: init.downgradeInfoSet, downgradeVersionTest: init.downgradeVersionTest, revisionRaise: init.revisionRaise }),
   decode(bytes, start = 0, end = bytes.length) {
     checkPart(bytes, start, end);
     return readInternalRaftRequest(bytes, start, end);
@@ -665,6 +681,78 @@ export const InternalRaftRequest: MessageCodec<InternalRaftRequest> = {
   encode(message) {
     const out = allocate(sizeInternalRaftRequest(message));
     return checkFull(out, writeInternalRaftRequest(message, out, 0));
+  },
+};
+
+/** The last step of a restore: moves the store to this revision, and marks the history compacted there. */
+export interface RevisionRaiseRequest {
+  revision: number;
+}
+
+export function readRevisionRaiseRequest(bytes: Uint8Array, start: number, end: number, before?: RevisionRaiseRequest | undefined): RevisionRaiseRequest {
+  const message: RevisionRaiseRequest = before ?? { revision: 0 };
+  let position = start;
+  let tag = 0;
+  try {
+    while (position < end) {
+      tag = bytes[position] as number;
+      if (tag < 0x80) {
+        position++;
+      } else {
+        tag = readTag(bytes, position, end);
+        position = cursor.position;
+      }
+      switch (tag) {
+        case 8:
+          message.revision = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
+        default:
+          position = skipUnknown(RevisionRaiseRequest, bytes, position, end, tag);
+      }
+    }
+  } catch (error) {
+    throw located(error, RevisionRaiseRequest, tag);
+  }
+  return message;
+}
+
+export function sizeRevisionRaiseRequest(message: RevisionRaiseRequest): number {
+  let size = 0;
+  if (message.revision !== 0) {
+    size += 1 + varintSize(message.revision);
+  }
+  return size;
+}
+
+export function writeRevisionRaiseRequest(message: RevisionRaiseRequest, out: Uint8Array, offset: number): number {
+  let at = offset;
+  if (message.revision !== 0) {
+    out[at++] = 8; at = writeVarint(out, at, message.revision);
+  }
+  return at;
+}
+
+let fieldsOfRevisionRaiseRequest: readonly FieldDescriptor[] | undefined;
+
+export const RevisionRaiseRequest: MessageCodec<RevisionRaiseRequest> = {
+  typeName: 'etcdserverpb.RevisionRaiseRequest',
+  get fields() {
+    fieldsOfRevisionRaiseRequest ??= [
+    describeField(1, 'revision', 'revision', 'revision', 'int64', { integer: 'counter' }),
+    ];
+    return fieldsOfRevisionRaiseRequest;
+  },
+  create: (init = {}) => ({ revision: init.revision ?? 0 }),
+  decode(bytes, start = 0, end = bytes.length) {
+    checkPart(bytes, start, end);
+    return readRevisionRaiseRequest(bytes, start, end);
+  },
+  size: sizeRevisionRaiseRequest,
+  write: (message, out, offset) => checkRoom(out, writeRevisionRaiseRequest(message, out, offset)),
+  encode(message) {
+    const out = allocate(sizeRevisionRaiseRequest(message));
+    return checkFull(out, writeRevisionRaiseRequest(message, out, 0));
   },
 };
 

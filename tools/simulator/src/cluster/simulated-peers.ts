@@ -64,13 +64,14 @@ export class SimulatedPeers implements Peers {
   view(urls: readonly string[], timeoutMs: number): Promise<ClusterView | 'founding'> {
     return this.#call(urls, timeoutMs, false, async (callee) => {
       if (callee.isFounding && !callee.endpoint) return 'founding';
-      const { clusterId, state, agreement } = servingIn(callee);
+      const { clusterId, state, agreement, positions } = servingIn(callee);
       return {
         clusterId,
         members: state.membership.list(),
         fingerprint: callee.fingerprint,
         origin: callee.gate?.shown,
         digests: agreement.digests,
+        positions,
       };
     });
   }

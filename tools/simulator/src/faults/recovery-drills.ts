@@ -60,6 +60,7 @@ export class RecoveryDrill {
       'torn write in a bare quorum': () => this.#carryOnWithout(second, () => tearLastWrite(victim)),
       'move in a bare quorum': () => this.#carryOnWithout(second, () => this.#moveAndVouch(victim)),
       'backup of a running member': () => this.#restoreFiles(victim, older, second, third),
+      'older image in a bare quorum': () => this.#revertAfterSeen(victim, older, second, third),
     };
     await stage[drill]();
     if (!this.#cluster.mayStop) await this.#settle();
@@ -76,6 +77,26 @@ export class RecoveryDrill {
     this.#damage(victim, 'log');
     lose();
     if (victim.disk.paths().includes(databasePath)) zeroDatabaseHeader(victim.disk);
+    await this.#pass(settledMs);
+    lagging.heldDown--;
+    await this.#pass(15 * this.#cluster.settings.electionMs);
+    complete.heldDown--;
+  }
+
+  /** The same, but nothing on the victim's disk shows it. Only the third member has seen it further on. */
+  async #revertAfterSeen(
+    victim: SimulatedMember,
+    image: SimulatedDisk,
+    complete: SimulatedMember,
+    lagging: SimulatedMember,
+  ) {
+    await this.#write();
+    await this.#pass(settledMs);
+    takeDown(lagging);
+    await this.#write();
+    takeDown(complete);
+    this.#damage(victim, 'log');
+    revert(victim, image);
     await this.#pass(settledMs);
     lagging.heldDown--;
     await this.#pass(15 * this.#cluster.settings.electionMs);

@@ -106,6 +106,19 @@ export const repairMutants: readonly Mutant[] = [
     scenario: recoveryDrill('torn write in a bare quorum', ['clients are served again']),
   },
   {
+    name: 'rollback-seen-in-vain',
+    bug: 'a member on an older image of its disk elects one that lags, although that one has seen it further on',
+    known: earlier,
+    edits: [
+      {
+        file: 'packages/member/src/replica/voting/position-exchange.ts',
+        find: '!isBehind(end, seen)',
+        replace: 'true',
+      },
+    ],
+    scenario: recoveryDrill('older image in a bare quorum', lostCommit),
+  },
+  {
     name: 'running-backup-passes-for-damage',
     bug: "a backup of a running member's files does not start",
     known: earlier,

@@ -15,6 +15,7 @@ export const recoveryDrills = [
   'torn write in a bare quorum',
   'move in a bare quorum',
   'backup of a running member',
+  'older image in a bare quorum',
 ] as const;
 
 /** The hardships that `LeaseDrill` stages. */

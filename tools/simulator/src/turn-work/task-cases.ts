@@ -54,6 +54,7 @@ export const taskCases: Readonly<Record<TaskName, Cases>> = {
   origin: always,
   selfPromotion: always,
   dataFiles: always,
+  positions: always,
   damageResponse: always,
   urlUpdate: { without: 'it needs other members, and applies the entry of MemberUpdate' },
   scrubber: { 'a pass': running({ scrubBytesPerSecond: 10 * 2 ** 20 }, forMs(3_000)) },

@@ -61,6 +61,8 @@ export interface ClusterView extends Pick<MemberBootstrap, 'clusterId' | 'member
   readonly origin?: string | undefined;
   /** Checksums of its users and leases. etcd and earlier releases have none. */
   readonly digests?: string | undefined;
+  /** How far it has seen the members' logs. etcd and earlier releases do not tell. */
+  readonly positions?: string | undefined;
 }
 
 /** A file that a member leaves beside its directory, and that outlives it. */

@@ -163,6 +163,11 @@ export class RaftLoop {
     return this.#hardState.commit;
   }
 
+  /** The last entry that is both committed and synced to this member's log. */
+  get loggedCommit(): number {
+    return this.#loggedCommit;
+  }
+
   /**
    * The commit index for operators, who choose by it which member to recover a cluster from. While the log hangs, it
    * stops with the applied index.

@@ -32,6 +32,8 @@ export interface LogCatchUpOptions
   readonly transport: PeerTransport;
   readonly lagging: LaggingMembers;
   readonly loop: Pick<RaftLoop, 'isStopped' | 'turn'>;
+  /** The index of an entry among these that must not be sent to a member. */
+  readonly withheldFrom: (id: bigint, entries: readonly Entry[]) => number | undefined;
   /** Index of the snapshot that the member started from. */
   readonly snapshotIndex: number;
 }
@@ -146,7 +148,7 @@ export class LogCatchUp {
 
   /** Resolves with true if the member has acknowledged all that the log on disk has. */
   async #send(request: RaftMessage, after: number): Promise<boolean> {
-    const { disk, layout, storage } = this.#options;
+    const { disk, layout, storage, withheldFrom } = this.#options;
     const unacknowledged: { readonly index: number; readonly bytes: number }[] = [];
     const hasRoom = (matchIndex: number): boolean => {
       while ((unacknowledged[0]?.index ?? Number.POSITIVE_INFINITY) <= matchIndex) unacknowledged.shift();
@@ -154,6 +156,8 @@ export class LogCatchUp {
       return isNeeded && unacknowledged.reduce((sum, { bytes }) => sum + bytes, 0) < limits.appendBytes.max;
     };
     for await (const { previous, entries, bytes } of inAppends(committedEntries(disk, layout.walDirectory, after))) {
+      const withheld = withheldFrom(request.to, entries);
+      if (withheld !== undefined) throw new Error(`the member cannot apply entry ${withheld}, so it gets the database`);
       if (!(await this.#until(request, hasRoom))) return false;
       this.#append(request, previous, entries);
       unacknowledged.push({ index: previous.index + entries.length, bytes });

@@ -88,6 +88,17 @@ export class LogSnapshots {
     return this.#start();
   }
 
+  /**
+   * @internal Drops the entries up to `index` from memory, so that a member that lacks them gets the database. Does
+   * nothing while they are not applied, or a snapshot is being created.
+   */
+  async dropThrough(index: number): Promise<void> {
+    const { storage, state } = this.#options;
+    if (this.#running || state.consistentIndex.index < index) return;
+    await this.#start();
+    if (index >= storage.firstIndex() && index <= storage.snapshot().metadata.index) storage.compact(index);
+  }
+
   /** @internal Makes a snapshot due that includes the entry which is being applied. */
   coverCurrentEntry(): void {
     this.#wantedIndex = this.#options.state.consistentIndex.index + 1;

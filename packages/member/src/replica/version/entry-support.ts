@@ -22,8 +22,8 @@ const userChange: NewerKind = { isEtcds: true, isInUse: ({ auth }) => auth.revis
  * The kinds of entries that the first members of Quorate cannot apply. Add every kind that a release introduces, and
  * every change to the meaning of an existing one under a name of its own.
  */
-const newerKinds: ReadonlyMap<string, NewerKind> = new Map(
-  [
+const newerKinds: ReadonlyMap<string, NewerKind> = new Map([
+  ...[
     'authEnable',
     'authDisable',
     'authUserAdd',
@@ -35,8 +35,9 @@ const newerKinds: ReadonlyMap<string, NewerKind> = new Map(
     'authRoleDelete',
     'authRoleGrantPermission',
     'authRoleRevokePermission',
-  ].map((kind) => [kind, userChange]),
-);
+  ].map((kind) => [kind, userChange] as const),
+  ['revisionRaise', { isEtcds: false, isInUse: () => false }],
+]);
 
 /**
  * Announced like a kind of entry by members that check every page of a leader's database against the checksum in its
@@ -50,12 +51,16 @@ export const hashesRanges = 'hashesRanges';
 /** Announced in the same way by members that renew many leases in one request. */
 export const batchesRenewals = 'batchesRenewals';
 
+/** Announced in the same way by members that tell how far they have seen each other's logs. */
+export const showsPositions = 'showsPositions';
+
 /** The kinds of entries that this member announces to its peers, besides those that every member can apply. */
 export const announcedEntryKinds: readonly string[] = [
   ...newerKinds.keys(),
   checksSnapshots,
   hashesRanges,
   batchesRenewals,
+  showsPositions,
 ];
 
 /** How long to wait for members that have just started to announce themselves, and how often to look. */
@@ -120,6 +125,17 @@ export class EntrySupport {
     return this.#findOld(kind) === undefined;
   }
 
+  /** @internal Whether a member can apply entries of this kind; undefined if it has not connected yet. */
+  canApply(id: bigint, kind: RequestKind): boolean | undefined {
+    const { memberId, state, transport } = this.#options;
+    const newer = newerKinds.get(kind);
+    // Without the method, all members are of one version.
+    if (id === memberId || newer === undefined || transport.entryKindsOf === undefined) return true;
+    if (newer.isInUse(state)) return true;
+    const known = transport.entryKindsOf(id);
+    return known === 'etcd' ? newer.isEtcds : known?.has(kind);
+  }
+
   /**
    * Refuses a kind that some member cannot apply. Returns undefined if the entry may be proposed at once; otherwise the
    * promise rejects with the MemberError `not-capable`, unless the missing members announce themselves in time.
@@ -149,15 +165,8 @@ export class EntrySupport {
 
   /** A member that cannot apply a kind, as far as this one knows. One that has never started has no version yet. */
   #findOld(kind: RequestKind): { readonly id: bigint; readonly name: string } | undefined {
-    const { memberId, state, transport } = this.#options;
-    const newer = newerKinds.get(kind);
-    // Without the method, all members are of one version.
-    if (newer === undefined || transport.entryKindsOf === undefined || newer.isInUse(state)) return undefined;
-    return state.membership.list().find((member) => {
-      if (member.id === memberId) return false;
-      const known = transport.entryKindsOf?.(member.id);
-      if (known === undefined) return isStarted(member);
-      return known === 'etcd' ? !newer.isEtcds : !known.has(kind);
-    });
+    return this.#options.state.membership
+      .list()
+      .find((member) => !(this.canApply(member.id, kind) ?? !isStarted(member)));
   }
 }

@@ -10,6 +10,7 @@ import type { PeerTransport } from '../peers/peer-transport.ts';
 import type { AwaitedVoters } from './awaited-voters.ts';
 import type { LogGuard } from './log-guard.ts';
 import { PeerViews } from './peer-views.ts';
+import type { PositionExchange } from './position-exchange.ts';
 import { endOf, isBehind, overrulingTerms, type Verdict, verdictOn } from './voting-rule.ts';
 
 /** A disk that was rolled back looks like a restart. So any member waits this many timeouts for reachable voters. */
@@ -28,6 +29,7 @@ export interface AbstentionOptions extends Pick<MemberOptions, 'clock' | 'logger
   readonly transport: Pick<PeerTransport, 'send' | 'urlsOf' | 'activeSinceMs'>;
   readonly guard: LogGuard;
   readonly awaited: AwaitedVoters;
+  readonly positions: Pick<PositionExchange, 'hasHeard' | 'onResponse'>;
 }
 
 /**
@@ -54,6 +56,7 @@ export class Abstention {
       return (await options.membersOf?.(transport.urlsOf?.(id) ?? listed?.peerUrls ?? [])) ?? [];
     };
     this.#views = new PeerViews({ clock, logger, membersOf, onResponse: () => this.#release() });
+    options.positions.onResponse = () => this.#release();
     if (!booted.isRestart) this.endPatience();
   }
 
@@ -135,9 +138,10 @@ export class Abstention {
 
   /** `message` asks for a vote, or grants one. */
   #mayElect(message: RaftMessage): boolean {
-    const { booted, guard, awaited } = this.#options;
+    const { booted, guard, awaited, positions } = this.#options;
     const candidate = isRequest(message) ? message : endOf(booted.storage);
-    if (guard.hasEnded || !this.#hasAsked(message.from, candidate.logTerm)) return false;
+    if (guard.hasEnded || !positions.hasHeard(message.from, this.#isPatient())) return false;
+    if (!this.#hasAsked(message.from, candidate.logTerm)) return false;
     const verdict = this.#verdictOn(candidate, message.from);
     if (verdict.kind === 'overrule') return this.#overrule(message);
     if (verdict.kind === 'vote') return true;
@@ -148,11 +152,9 @@ export class Abstention {
   }
 
   #verdictOn(candidate: LogEnd, peerId: bigint): Verdict {
-    const { clock, electionMs, node, booted, awaited } = this.#options;
+    const { node, booted, awaited } = this.#options;
     const { membership } = booted.state;
     const { name, doubt } = booted.recovery.log;
-    const nowMs = clock.monotonicMs();
-    this.#untilMs ??= nowMs + patienceElections * electionMs;
     const view = this.#views.of(peerId) ?? [];
     const listed = view.flatMap(({ id, isLearner }) => (isLearner ? [] : [id]));
     // No id is used twice, so a list with an unknown one is the later list, and those that it lacks were removed.
@@ -168,10 +170,17 @@ export class Abstention {
         return { id, end, isReachable: this.#isReachable(id), hasRun: mayHaveRun, isGivenUp };
       });
     const log = { isInDoubt: doubt !== undefined, isOutdated: name === 'outdated', knowsVoters: ids.size > 0 };
-    const verdict = verdictOn({ candidate, voters, ...log, isPatient: nowMs < this.#untilMs });
+    const verdict = verdictOn({ candidate, voters, ...log, isPatient: this.#isPatient() });
     const isBest = voters.every(({ end, hasRun }) => (end ? !isBehind(candidate, end) : !hasRun));
     assert(!doubt || verdict.kind !== 'vote' || isBest, 'no blind vote: no voter may be ahead of the candidate');
     return verdict;
+  }
+
+  /** The patience begins with the first election. */
+  #isPatient(): boolean {
+    const { clock, electionMs } = this.#options;
+    this.#untilMs ??= clock.monotonicMs() + patienceElections * electionMs;
+    return clock.monotonicMs() < this.#untilMs;
   }
 
   #isReachable(id: bigint): boolean {

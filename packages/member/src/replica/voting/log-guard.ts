@@ -72,6 +72,12 @@ export class LogGuard {
     if (this.#booted.recovery.log.doubt) await this.#noteOnceLogged('caught-up', isStopped);
   }
 
+  /** Call it if a peer has seen the log further on than it is. */
+  seenFurtherOn(): void {
+    mark('a peer has seen the log further on');
+    this.#booted.recovery.changeLog({ kind: 'doubted', doubt: 'copied' }).catch(this.#onFailure);
+  }
+
   /** Call it if the others have seen this member run, although its log is new. */
   lostEarlierLog(): void {
     const { storage, recovery, layout } = this.#booted;

@@ -1,5 +1,6 @@
 import { type Logger, mark } from '@quorate/ports';
 import { AlarmAction, type AlarmMember, type AlarmRequest, AlarmType, type LeaseGrantRequest } from '@quorate/protocol';
+import { hasRun } from '../cluster/successor.ts';
 import type { AppliedResults } from '../entry/applied-results.ts';
 import type { LoggedRequest, RequestKind } from '../entry/request-envelope.ts';
 import { MemberError } from '../member-error.ts';
@@ -105,6 +106,9 @@ export class Applier {
           targetVersion: logged.request.enabled ? logged.request.ver : '',
         });
         return { revision: store.revision };
+      case 'revisionRaise':
+        this.#raise(logged.request.revision);
+        return { revision: store.revision };
       default:
         return { ...auth.apply(logged, index), revision: store.revision };
     }
@@ -116,6 +120,15 @@ export class Applier {
     yield* store.deleteKeysSliced(yield* lessor.sortKeys(id));
     lessor.revoke(id, (keys) => store.deleteKeys(keys));
     return { revision: store.revision };
+  }
+
+  /** A member that has published itself may have clients, whose history must not vanish under them. */
+  #raise(revision: number): void {
+    const { state, logger } = this.#targets;
+    const from = state.store.revision;
+    if (revision <= from || state.membership.list().some(hasRun)) return;
+    state.store.raise(revision);
+    logger.info('raised the revision after a restore, and marked the history compacted', { from, to: revision });
   }
 
   #grant({ id, ttl }: LeaseGrantRequest): AppliedResults['leaseGrant'] {

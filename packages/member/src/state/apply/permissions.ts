@@ -64,6 +64,7 @@ export class Permissions {
       case 'clusterVersionSet':
       case 'clusterMemberAttrSet':
       case 'downgradeInfoSet':
+      case 'revisionRaise':
         // The member that received the request has already checked it.
         break;
       default:

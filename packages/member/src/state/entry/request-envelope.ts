@@ -18,6 +18,7 @@ import {
   type LeaseRevokeRequest,
   type PutRequest,
   RequestHeader,
+  type RevisionRaiseRequest,
   readLength,
   readTag,
   readVarint64,
@@ -48,6 +49,7 @@ export interface LoggedRequests extends AuthRequests {
   clusterVersionSet: ClusterVersionSetRequest;
   clusterMemberAttrSet: ClusterMemberAttrSetRequest;
   downgradeInfoSet: DowngradeInfoSetRequest;
+  revisionRaise: RevisionRaiseRequest;
 }
 
 export type RequestKind = keyof LoggedRequests;
@@ -86,6 +88,7 @@ const fieldNumbers: Readonly<Record<RequestKind, number>> = {
   authRoleGet: 1202,
   authRoleGrantPermission: 1203,
   authRoleRevokePermission: 1204,
+  revisionRaise: 20000,
 };
 const kinds = Object.keys(fieldNumbers) as RequestKind[];
 
@@ -186,6 +189,14 @@ export function unwrapRequest(data: Uint8Array): UnwrappedRequest {
   if (envelope.v2) return { kind: 'v2', request: envelope.v2 };
   if (withoutEffect.some((name) => envelope[name] !== undefined)) return { kind: 'nothing' };
   return { kind: 'unsupported' };
+}
+
+/** The first byte of an entry whose request follows its header, which those of clients' writes do not. */
+const headerTagStart = (headerTag & 0x7f) | 0x80;
+
+/** Whether an entry raises the revision. Clients' writes are not decoded for this. */
+export function isRaise(data: Uint8Array): boolean {
+  return data[0] === headerTagStart && unwrapRequest(data).kind === 'revisionRaise';
 }
 
 /**

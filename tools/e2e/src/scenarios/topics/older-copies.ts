@@ -1,7 +1,26 @@
 import assert from 'node:assert/strict';
+import type { MemberProcess } from '../../process/member-process.ts';
 import { eventually, holds, listening, writes } from '../suite/gateway.ts';
 import type { Scenario } from '../suite/scenario.ts';
 import { chart } from '../suite/setups.ts';
+
+/** Starts the two that lack the write. They must wait for the third, which brings it back. */
+async function expectWait([complete, victim, lagging]: readonly [
+  MemberProcess,
+  MemberProcess,
+  MemberProcess,
+]): Promise<void> {
+  lagging.restart();
+  await listening([lagging]);
+  victim.restart();
+  const outcome = /waits for all voters before it votes|ready to serve|"(panic|fatal)"/;
+  const from = victim.log.raw.length;
+  await eventually('outcome', () => !victim.isRunning || victim.log.raw.slice(from).some((it) => outcome.test(it)));
+  assert.match(victim.log.tail(100), /waits for all voters before it votes/);
+  complete.restart();
+  await holds([complete, lagging], ['acknowledged']);
+  if (victim.isRunning) await holds([victim], ['acknowledged']);
+}
 
 /** Only `complete` and `victim` have a write. While `complete` is down, `victim` returns without it. */
 function withoutVote(loss: string, path: string, damage = 'true'): Scenario {
@@ -17,23 +36,34 @@ function withoutVote(loss: string, path: string, damage = 'true'): Scenario {
       await writes([complete, victim], 'acknowledged');
       await Promise.all([complete.stop('SIGKILL'), victim.stop('SIGKILL')]);
       world.shell(`cd ${victim.dataDir}; rm -r ${path}; cp -a ${world.folder}/old ${path}; ${damage}`);
-      lagging.restart();
-      await listening([lagging]);
-      victim.restart();
-      const outcome = /waits for all voters before it votes|ready to serve|"(panic|fatal)"/;
-      const from = victim.log.raw.length;
-      await eventually('outcome', () => !victim.isRunning || victim.log.raw.slice(from).some((it) => outcome.test(it)));
-      assert.match(victim.log.tail(100), /waits for all voters before it votes/);
-      complete.restart();
-      await holds([complete, lagging], ['acknowledged']);
-      if (victim.isRunning) await holds([victim], ['acknowledged']);
+      await expectWait(members);
     },
   };
 }
 
+/** Nothing in the victim's files shows that they are a copy, but `lagging` has seen it further on. */
+const overwrittenInPlace: Scenario = {
+  name: 'a member whose files were overwritten with old ones makes no quorum with one that has seen it further on',
+  etcdFails: 'The two lose an acknowledged write.',
+  async run(world) {
+    const members = await world.cluster();
+    const [complete, victim, lagging] = members;
+    await victim.stop();
+    world.shell(`cp -a ${victim.dataDir}/member old`);
+    victim.restart();
+    await writes(members, 'seen');
+    await lagging.stop();
+    await writes([complete, victim], 'acknowledged');
+    await Promise.all([complete.stop('SIGKILL'), victim.stop('SIGKILL')]);
+    world.shell(`cp -a old/. ${victim.dataDir}/member/`);
+    await expectWait(members);
+  },
+};
+
 /** Members that return on older copies of their files. */
 export const olderCopies: readonly Scenario[] = [
   withoutVote('on an older copy of its directory', 'member'),
+  overwrittenInPlace,
   withoutVote(
     'with an older log, and a database without a header,',
     'member/wal',
