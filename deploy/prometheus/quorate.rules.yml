@@ -300,7 +300,7 @@ groups:
         labels: { severity: critical, condition: members-differ }
         annotations:
           summary: "The members have different keys, members, users or leases"
-          description: "Answers depend on the member that is asked. Start the missing members, and delete no data. Replace the member that differs from the others. `quoratectl doctor` has the details."
+          description: "Until a majority decides who has the right keys, users and leases, writes and linearizable reads are refused. Start the missing members, and delete no data. Replace the member that differs from the others. `quoratectl doctor` has the details."
 
       - alert: QuorateAlarm
         expr: 'max by (job, server_id, alarm_type) (etcd_debugging_server_alarms{alarm_type="CORRUPT"}) == 1'

@@ -102,7 +102,7 @@ it.concurrent('a wrong member and its copy do not turn the right one away', asyn
   await expect.poll(() => gaugeOf(right, 'quorate_differing_members'), patience).toBe(2);
   await expect.poll(() => etcdctl(right, 'alarm', 'list'), patience).toMatch(/^alarm:CORRUPT/);
   expect(await gaugeOf(right, 'quorate_database_damaged')).toBe(0);
-  expect(await etcdctl(right, 'get', 'k', '--print-value-only')).toBe('value\n');
+  expect(await etcdctl(right, 'get', 'k', '--consistency=s', '--print-value-only')).toBe('value\n');
   expect(await notesOf(copy)).toContain('"copy"');
 });
 

@@ -157,7 +157,7 @@ it.concurrent('an outvoted member that gets no database refuses key-value calls,
   await odd.log.waitFor('cannot repair the damaged database yet', waitMs);
   await odd.bounce('SIGTERM', odd.kind, ['--feature-gates=InitialCorruptCheck=false']);
   expect(await (await fetch(`${odd.endpoint}/readyz`)).text()).toContain('its keys differ');
-  for (const command of ['get k', 'put k other', 'watch k']) {
+  for (const command of ['get k', 'get k --consistency=s', 'put k other']) {
     expect((await etcdctl.run(['--user=root:secret', ...command.split(' ')])).stderr).toContain('its keys differ');
   }
 });

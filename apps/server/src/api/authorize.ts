@@ -8,9 +8,9 @@ import type { Slices } from '@quorate/sharing';
 /** Permissions to check in one go: less than a millisecond of work. */
 const checksPerSlice = knob('checksPerSlice', 1_000, 1);
 
-/** Throws an AuthError unless a caller may make a request. A member whose keys are wrong lets nobody use them. */
+/** Throws an AuthError unless a caller may make a request, and a MemberError if it needs data that may be wrong. */
 export function authorize<Request>(member: Member, row: MethodRow<Request>, request: Request, caller: Caller): void {
-  if (row.keys) member.state.damage.requireNotOutvoted();
+  requireTrusted(member, row);
   if (!member.state.auth.isEnabled) return;
   const { permissions } = member.authorization;
   if (row.who === 'root') permissions.requireAdministrator(caller);
@@ -20,13 +20,26 @@ export function authorize<Request>(member: Member, row: MethodRow<Request>, requ
   else for (const { key, rangeEnd } of row.keys?.(request) ?? []) permissions.requireRead(caller, key, rangeEnd);
 }
 
+/**
+ * While a difference between members is undecided, nobody knows what a write would change or a linearizable read must
+ * return. All else goes on, so that leases stay alive and the operator can look at the data, save it and remove a member.
+ * An outvoted member shows no keys at all. If its users are wrong, it cannot tell who may change the cluster either.
+ */
+function requireTrusted<Request>({ agreement }: Member, row: MethodRow<Request>): void {
+  const isWrite = row.entry !== undefined && row.entry !== 'alarm' && !row.onlyReads;
+  if (isWrite || (row.keys && row.catchesUp === 'always')) agreement.requireUndisputed();
+  else if (row.keys || (row.who === 'root' && !row.onlyReads && agreement.differingIn.users.size > 0))
+    agreement.requireNotOutvoted();
+}
+
 /** True for everybody while authentication is off. */
 export function isAdministrator(member: Member, caller: Caller): boolean {
   return member.authorization.permissions.administratorError(caller) === undefined;
 }
 
-/** Whether a user may still read keys. It does not matter whether its token is still valid. */
+/** Whether a user may still read keys at this member. It does not matter whether its token is still valid. */
 export function mayRead(member: Member, name: string, { key, rangeEnd }: Omit<KeyUse, 'does'>): boolean {
+  if (member.state.damage.isOutvoted) return false;
   try {
     member.authorization.permissions.requireRead({ name, revision: member.state.auth.revision }, key, rangeEnd);
     return true;

@@ -23,7 +23,7 @@ const creationOf = ({ key, rangeEnd }: Keys): WatchRequest => ({
   requestUnion: { case: 'createRequest', value: WatchCreateRequest.create({ key, rangeEnd }) },
 });
 
-/** A member's watches. Each lasts for as long as its user may read its keys. */
+/** A member's watches. Each lasts for as long as its user may read its keys, and the member is not outvoted. */
 export function createWatchBackend(pipeline: Pipeline, activity: Activity | undefined): WatchBackend {
   const rights = new WatchRights(pipeline.member);
   return {
@@ -52,8 +52,11 @@ function permit(pipeline: Pipeline, range: Keys, call: Call): Promise<void> | un
       resolve();
     },
     failed(error) {
-      // A refusal would be final. When the member stops, the client opens its stream again at another one.
+      // A refusal would be final. When the member stops or is outvoted, the client opens its stream again at another one.
       if (toEtcdError(error).code === StatusCode.Unavailable) (call as StreamCall).fail(error);
+      // A Go client with a password logs in before each stream. It takes its connections in turn, so with two of them it
+      // would come back to this one for ever.
+      if (pipeline.member.state.damage.isOutvoted && call.header('token')) call.peer.goAway?.();
       reject(error);
     },
   });
@@ -96,6 +99,13 @@ function openGuarded(
   const end = (watcher: Watcher) => {
     const { options, user, wasEntitled } = watcher;
     if (watchers.get(options.watchId) !== watcher || watcher.isEnding) return;
+    try {
+      member.agreement.requireNotOutvoted();
+    } catch (error) {
+      remove(options.watchId);
+      // A cancelled watch would be final. If its stream fails, the client continues at another member.
+      return stream ? stream.fail(error) : sink.failed(options.watchId, error as Error);
+    }
     // A client with a password logs in when it opens its stream again, whatever name its certificate has.
     const mayLogIn = user === '' || (stream && !wasEntitled);
     const refusal = new AuthError(mayLogIn ? 'user-empty' : 'permission-denied');

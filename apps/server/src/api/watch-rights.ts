@@ -25,8 +25,9 @@ interface User {
 }
 
 /**
- * Has watchers checked after users or roles have changed. That happens in the background, and only for users who can
- * read less than before. Until it is done, `isChecking` is true, and a watcher must be checked before it gets an event.
+ * Has watchers checked after users or roles have changed, or a majority has outvoted the member. That happens in the
+ * background, and only for users who can read less than before. Until it is done, `isChecking` is true, and a watcher
+ * must be checked before it gets an event.
  */
 export class WatchRights {
   readonly #member: Member;
@@ -37,6 +38,8 @@ export class WatchRights {
 
   constructor(member: Member) {
     this.#member = member;
+    const { damage } = member.state;
+    damage.onChange(() => damage.isOutvoted && this.#changed());
   }
 
   get isChecking(): boolean {

@@ -28,6 +28,7 @@ export function endpointsBackend(
     version: () => versionsOf(member),
     probeRead: async (serializable) => {
       if (!serializable) {
+        member.agreement.requireUndisputed();
         // A quorum confirms reads without its disks. etcd's members do not, and so fail this check.
         if (member.progress.isStalled) throw new Error('no write is committed: the quorum does not store entries');
         await member.linearizableBarrier();

@@ -48,8 +48,13 @@ export function storageMetrics(member: Member): MetricGroup {
         measures.defragmentations,
       ),
       gauge('quorate_database_damaged', '1 if the database is damaged.', () => (state.damage.found ? 1 : 0)),
-      gauge('quorate_database_outvoted', '1 if a majority of the members has other keys.', () =>
+      gauge('quorate_database_outvoted', '1 if a majority of the members has other keys, users or leases.', () =>
         Number(state.damage.isOutvoted),
+      ),
+      gauge(
+        'quorate_database_disputed',
+        '1 while writes and linearizable reads are refused because members differ, and no majority has decided.',
+        () => Number(member.agreement.dispute !== undefined),
       ),
       gauge(
         'quorate_agreed_revision',

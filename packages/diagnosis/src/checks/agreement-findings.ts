@@ -1,4 +1,4 @@
-import { type ClusterView, metricOf, namesOf } from './cluster-view.ts';
+import { type ClusterView, type MemberView, metricOf, namesOf } from './cluster-view.ts';
 import { quoratectl } from './commands.ts';
 import { damageOf } from './damage-findings.ts';
 import { type Finding, found } from './finding.ts';
@@ -31,10 +31,22 @@ export function agreementOf({ members, hashedRevision }: ClusterView): Agreement
   return { revision, text: `All members agree up to revision ${revision}.${rest}` };
 }
 
-/** Members whose keys differ without a verdict. */
+/** The members that refuse writes and linearizable reads until a majority decides whose data is right. */
+export function disputingOf({ members }: ClusterView): MemberView[] {
+  return members.filter((member) => metricOf(member, 'quorate_database_disputed') === 1 && !damageOf(member));
+}
+
+/** Members whose data differs without a verdict. */
 export function agreementFindings(view: ClusterView): Finding[] {
   const { members } = view;
   const differing = members.filter((member) => (metricOf(member, 'quorate_differing_members') ?? 0) > 0);
+  const disputing = disputingOf(view);
+  if (disputing.length > 0) {
+    const what = differing.length > 0 ? 'keys' : 'users, roles or leases';
+    const refusal = `Writes and linearizable reads are refused by ${namesOf(disputing)}.`;
+    const seen = `The members have different ${what}, and it is not decided which are right. ${refusal}`;
+    return [found('critical', 'members-differ/disputed', seen)];
+  }
   // A member that is outvoted has a finding of its own.
   if (differing.length > 0 && !members.some(damageOf)) {
     const seen = `The members have different keys, as ${namesOf(differing)} found, and it is not decided which are right.`;

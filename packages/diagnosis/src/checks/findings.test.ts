@@ -373,6 +373,14 @@ it('peer URLs that differ are updated with a command while there is a leader, an
   expect(adviceUnder('0')).toMatch(/--update-peer-urls/);
 });
 
+it.each([
+  ['quorate_differing_members 1', 'keys'],
+  ['quorate_differing_state{part="users"} 1', 'users, roles or leases'],
+])('a dispute with %s is one finding, which says who refuses', (gauge, what) => {
+  const texts = textsOf([{ ...member(1), metrics: `quorate_database_disputed 1\n${gauge}\n` }, member(2), member(3)]);
+  expect(texts).toEqual(like(new RegExp(`different ${what}, .* refused by m1\\. .* returns by itself`)));
+});
+
 it('the kind of damage comes from a metric, and earlier releases get the steps for both', () => {
   const adviceWith = (metrics: string, problem: string) =>
     textsOf([member(1), { ...member(2, { errors: [databaseDamagedPrefix + problem] }), metrics }, member(3)])[0];

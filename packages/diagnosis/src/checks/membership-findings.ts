@@ -1,5 +1,7 @@
+import { disputingOf } from './agreement-findings.ts';
 import { type ClusterView, type ListedMember, type MemberView, nameOf, namesOf } from './cluster-view.ts';
 import { quoratectl } from './commands.ts';
+import { damageOf } from './damage-findings.ts';
 import { type Finding, found } from './finding.ts';
 import { readMetrics } from './metrics-text.ts';
 import { hasResponded, removalOf } from './removal.ts';
@@ -54,7 +56,9 @@ function comparedFindings(view: ClusterView, knowsLists: boolean): Finding[] {
     );
   const parts = { ...(!knowsLists && { members: 'lists of members' }), users: 'users or roles', leases: 'leases' };
   return Object.entries(parts).flatMap(([part, what]): Finding[] => {
-    if (finders(part).length === 0) return [];
+    // A dispute and an outvoted member have findings of their own, which do not ask for a replacement.
+    const isJudged = disputingOf(view).length > 0 || view.members.some((member) => damageOf(member)?.includes(what));
+    if (finders(part).length === 0 || (part !== 'members' && isJudged)) return [];
     const text = `The members have different ${what}, as ${namesOf(finders(part))} found.`;
     return [found('critical', 'members-differ/state', text)];
   });

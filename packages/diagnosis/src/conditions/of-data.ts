@@ -23,7 +23,7 @@ const disputedVotes = 'They count quorums differently, so writes can be lost. Do
 /** Whether the members have the right data, and keep the way back to etcd. */
 export const ofData = {
   'database-damaged': {
-    evidence: 'A database is damaged, or a majority has other keys.',
+    evidence: 'A database is damaged, or a majority has other keys, users or leases.',
     consequence: 'The member may not survive a restart.',
     advice: 'Its log says why it has not repaired itself. Restore a single member from a backup.',
     cases: {
@@ -64,10 +64,13 @@ export const ofData = {
   },
   'members-differ': {
     evidence: 'The members have different keys, members, users or leases.',
-    consequence: 'Answers depend on the member that is asked.',
+    consequence:
+      'Until a majority decides who has the right keys, users and leases, writes and linearizable reads are refused.',
     advice: 'Start the missing members, and delete no data. Replace the member that differs from the others.',
     cases: {
       undecided: undecided,
+      disputed:
+        'Start the members that are missing, and delete no data. Service returns by itself once a majority agrees. etcd members have no say about users and leases, so switch them to Quorate if those differ. If no majority can agree, ask each member with `etcdctl get --consistency=s`, `user list` or `lease list`, and save a snapshot of the right one. Then remove the lost members and the wrong ones with `etcdctl member remove`, or restore that snapshot.',
       kept: 'Move {file} to another disk, because it takes the space that the next snapshot needs, and a later repair deletes it. The members may agree from here on and still be wrong. Restore that file as a separate cluster with `quoratectl snapshot restore --skip-hash-check`, compare the keys at its revision, and write the right values back.',
       'beside-etcd': 'Switch no more members, and delete no data.',
       state: 'Their logs say who differs from whom. Replace the member that differs from the others.',

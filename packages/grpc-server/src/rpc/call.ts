@@ -23,6 +23,8 @@ export interface Peer {
   readonly viaGateway: boolean;
   /** What the client's connection uses. Work for the client is charged to it. */
   readonly account?: Account;
+  /** Asks the client to make its further calls on a new connection. Open calls go on. */
+  goAway?(): void;
 }
 
 /** A call, as its handler sees it. */

@@ -69,7 +69,7 @@ export class GrpcConnection implements ServerHandler, CallConnection, Reader {
     const { sharing, peer } = options;
     this.account = peer.account ?? new Account();
     this.account.drop = (what) => this.http2.close(ErrorCode.EnhanceYourCalm, what);
-    this.peer = { ...peer, account: this.account };
+    this.peer = { ...peer, account: this.account, goAway: () => void this.http2.shutdown() };
     this.#options = options;
     this.clock = options.clock;
     this.memory = new RequestMemory(sharing, this.account);

@@ -1,6 +1,6 @@
 import type { Backend, LeaseKeeper } from '@quorate/mvcc-store';
 import { ShardedMap } from '@quorate/mvcc-store/internal';
-import { type Clock, exponentialBounds, type Failpoints, Histogram, knob, mark } from '@quorate/ports';
+import { type Clock, exponentialBounds, type Failpoints, Histogram, knob, Listeners, mark } from '@quorate/ports';
 import { fieldTag, LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { type Account, allAtOnce, type HeldBytes, Sharing, type Slices } from '@quorate/sharing';
 import { LeaseError } from '../lease-error.ts';
@@ -32,6 +32,8 @@ export class Lessor implements LeaseKeeper {
   readonly counters = { granted: 0, renewed: 0, revoked: 0, ttls: new Histogram(ttlBounds) };
   /** No lease expires sooner here. Raise a grant to it before it is logged, so that this holds under any leader. */
   readonly minTtlSeconds: number;
+  /** @internal Called after each grant and each revocation. */
+  readonly changeListeners = new Listeners<() => void>();
   readonly #clock: Clock;
   readonly #expiry: Expiry;
   readonly #checkpoints: Checkpoints;
@@ -102,6 +104,7 @@ export class Lessor implements LeaseKeeper {
     this.#digest ^= lease.checksum;
     saveLease(this.#backend, lease);
     this.counters.granted++;
+    for (const listener of this.changeListeners.all) listener();
     this.counters.ttls.observe(lease.ttl);
     if (this.isPrimary) this.#extend(lease);
     return lease.ttl;
@@ -123,6 +126,7 @@ export class Lessor implements LeaseKeeper {
     this.#checkpoints.forget(lease);
     deleteLease(this.#backend, id);
     this.counters.revoked++;
+    for (const listener of this.changeListeners.all) listener();
     // A new primary that has yet to come to this lease passes it over.
     lease.term = this.#term;
     this.#revocations.get(lease)?.resolve(true);

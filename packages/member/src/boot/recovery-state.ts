@@ -44,8 +44,15 @@ interface OtherNotes {
   readonly hadForceFlag?: true | undefined;
   /** The list that `--update-peer-urls` has stored, as JSON. */
   readonly updatedTo?: string | undefined;
-  /** @internal The revisions in which members had other keys, by id, while no majority has said who is right. */
-  readonly disputed?: Readonly<Record<string, readonly { readonly from: number; readonly to: number }[]>> | undefined;
+  /** @internal Where members had other data, by id, while no majority has said who is right. */
+  readonly disputed?: Readonly<Record<string, readonly DisputedNote[]>> | undefined;
+}
+
+/** The keys in a range of revisions, or a whole part of the data. */
+interface DisputedNote {
+  readonly from: number;
+  readonly to: number;
+  readonly part?: 'keys' | 'users' | 'leases';
 }
 
 interface Notes extends LogNotes, DatabaseNotes, OtherNotes {

@@ -34,7 +34,7 @@ export class DatabaseDamage {
     return this.#found;
   }
 
-  /** Whether a majority of the members has other keys. */
+  /** Whether a majority of the members has other keys, users or leases. */
   get isOutvoted(): boolean {
     return (this.#found?.trustedIds?.length ?? 0) > 0;
   }
@@ -47,8 +47,9 @@ export class DatabaseDamage {
   report(damage: Damage): void {
     this.reports++;
     const before = this.#found;
-    // Wrong content counts for more, because no scrub can show that it is gone.
-    if (before?.kind === 'content' || before?.kind === damage.kind) return;
+    // Wrong content counts for more, because no scrub can show that it is gone. A majority's word counts most.
+    const outvotes = !this.isOutvoted && (damage.trustedIds?.length ?? 0) > 0;
+    if (!outvotes && (before?.kind === 'content' || before?.kind === damage.kind)) return;
     this.#found = damage;
     const fields = this.isOutvoted
       ? { error: damage.problem, 'what-to-do': adviceOf('database-damaged/outvoted') }

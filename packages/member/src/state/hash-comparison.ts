@@ -36,6 +36,19 @@ export interface Verdict {
   readonly independentIds: readonly bigint[];
 }
 
+/** A verdict, and what it rests on. */
+export interface Compared extends Verdict {
+  /** The last revision that was compared. */
+  readonly revision: number;
+  readonly opinions: readonly Opinion[];
+  /** The other members whose hash is not this one's. */
+  readonly differingIds: readonly bigint[];
+  /** Whether every member, learners included, has this one's hash. */
+  readonly isUnanimous: boolean;
+  /** Why each of the other members was not compared. */
+  readonly errors: readonly string[];
+}
+
 /**
  * Decides whose data is right. Every comparison of members, whatever its cause and its hash, ends here.
  *

@@ -29,6 +29,17 @@ import { Violation } from './violation.ts';
 const claims =
   /^(user|role|root|auth|invalid-auth|permission|lease|key|(invalid-)?downgrade)-|^(compacted|future-revision|duplicate-key)$/;
 
+/** The verdict or the dispute for which a member must refuse a call. It is another object after each change. */
+function doubtAbout({ state, databaseNotes }: Member, exchange: Exchange): object | undefined {
+  const changes = /^(Put|DeleteRange|Txn|Compact|Lease(Grant|Revoke)|Auth(En|Dis)able|(User|Role)(?!Get|List).*)$/;
+  const isRead = readOf(exchange) !== undefined;
+  const needsAgreement = isRead ? isLinearizableRead(exchange) : changes.test(exchange.name);
+  if (state.damage.isOutvoted) return isRead || needsAgreement ? state.damage.found : undefined;
+  const { disputed } = databaseNotes.notes;
+  const isOpen = Object.keys(disputed ?? {}).some((id) => state.membership.get(BigInt(`0x${id}`)));
+  return needsAgreement && isOpen ? disputed : undefined;
+}
+
 /**
  * Checks a call against the model. If it went through the log, it must end as its entry does. Otherwise its response or
  * error must be right for one of the states that its member was in meanwhile.
@@ -46,6 +57,7 @@ export class CallCheck {
   readonly #tokenUse: TokenUse | undefined;
   readonly #hasTokenExpired: boolean;
   readonly #revoked: (() => void) | undefined;
+  readonly #doubt: object | undefined;
 
   /** Create it when the call arrives at the member. */
   constructor(cluster: SimulatedCluster, life: Life, member: Member, credentials: Credentials, asked: Exchange) {
@@ -55,6 +67,7 @@ export class CallCheck {
     this.#member = member;
     this.#credentials = credentials;
     this.#arrivedMs = clock.monotonicMs();
+    this.#doubt = doubtAbout(member, asked);
     this.#ownIndex = member.appliedIndex;
     this.#committedIndex = model.latest.index;
     this.#loginIndex = Number(credentials.token?.split('.')[1]) + 1;
@@ -76,6 +89,10 @@ export class CallCheck {
       const who = `m${this.#member.id} at entries ${states[0]?.index} to ${states.at(-1)?.index}`;
       const call = `${show(this.#credentials)} ${exchange.name} ${show(exchange.request)}`;
       throw new Violation(promise, `${problem}; ${who}, ${call} ends with ${error ?? show(exchange.response)}`);
+    }
+    if (!error && this.#doubt && this.#doubt === doubtAbout(this.#member, exchange)) {
+      const text = `m${this.#member.id} serves ${exchange.name}, although it knows that members differ`;
+      throw new Violation('disputed data is not served', text);
     }
     if (!error && isLinearizableRead(exchange)) rules.checkConfirmed(this.#member, this.#arrivedMs);
     const { name, response } = exchange;

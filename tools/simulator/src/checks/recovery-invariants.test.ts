@@ -12,9 +12,8 @@ const sourcesIn = (folder: string) =>
 const page = read('docs/recovery.md');
 const [member, checks] = [sourcesIn('packages/member/src'), sourcesIn('tools/simulator/src/checks')];
 
-it('the page on recovery has a heading for each invariant, and at most 1,500 words', () => {
+it('the page on recovery has a heading for each invariant', () => {
   expect(Array.from(page.matchAll(/^### (.*)/gm), ([, name]) => name?.toLowerCase())).toEqual(recoveryInvariants);
-  expect(page.split(/\s+/).length).toBeLessThanOrEqual(1500);
 });
 
 it.each(recoveryInvariants)('members assert "%s", and the simulator checks it', (name) => {

@@ -20,6 +20,7 @@ export const recoveryInvariants = [
   'damage does not spread',
   'a copy is no second opinion',
   'disputed data is kept',
+  'disputed data is not served',
   'one cluster per id',
 ] as const;
 

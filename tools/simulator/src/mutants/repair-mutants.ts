@@ -245,6 +245,19 @@ export const repairMutants: readonly Mutant[] = [
     }),
   },
   {
+    name: 'disputed-member-serves',
+    bug: 'members that know that they differ keep taking writes and answering linearizable reads',
+    known: earlier,
+    edits: [
+      {
+        file: 'apps/server/src/api/authorize.ts',
+        find: 'agreement.requireUndisputed();',
+        replace: 'agreement.requireNotOutvoted();',
+      },
+    ],
+    scenario: recoveryDrill('copy of a wrong member', ['disputed data is not served']),
+  },
+  {
     name: 'etcd-member-goes-unnoticed',
     bug: 'beside etcd, a txn may delete from a key on and put a key there, which etcd loses in a compaction',
     known: 'etcd #22376',

@@ -14,8 +14,9 @@ export function mockPipeline({ state, ...parts }: { state?: object; [part: strin
     linearizableBarrier: async () => {},
     leadership: { hasLeader: false },
     authorization: {},
+    agreement: { requireNotOutvoted: pass, requireUndisputed: pass, differingIn: { users: new Set() } },
     ...parts,
-    state: { auth: { isEnabled: false, revision: 1 }, damage: { requireNotOutvoted: pass }, ...state },
+    state: { auth: { isEnabled: false, revision: 1 }, damage: { isOutvoted: false, onChange: pass }, ...state },
   };
   const identity = { of: () => nobody, atOnce: () => nobody, orUndefined: () => nobody };
   return new Pipeline(member as unknown as Member, identity as unknown as CallIdentity);

@@ -3,6 +3,7 @@ import { type Clock, pause } from '@quorate/ports';
 import { hexId, parseHexId } from '@quorate/protocol';
 import type { RecoveryState } from '../../boot/recovery-state.ts';
 import type { MemberHash, Provenance } from '../../state/hash-comparison.ts';
+import { MemberError } from '../../state/member-error.ts';
 import type { MemberState } from '../../state/member-state.ts';
 
 /** How long a member that is asked may take to apply what the asker has, and how often it polls, in milliseconds. */
@@ -22,7 +23,7 @@ export type StatePart = (typeof stateParts)[number];
 
 type Notes = Pick<RecoveryState, 'copy' | 'notes'>;
 
-/** What a member knows about how its keys compare with those of the others, and what it tells them. */
+/** What a member knows about how its data compares with those of the others, and what it tells them. */
 export class Agreement {
   /** Up to this revision, all members were found to have the same keys; 0 if that is not known for any. */
   revision = 0;
@@ -57,15 +58,42 @@ export class Agreement {
     return { isCopy: copy !== undefined, sourceId: parseHexId(copy?.from ?? ''), isOutvoted };
   }
 
-  /** Checksums of the users and leases, for the other members: `users=…&leases=…`, and any `&disputed=ID`. */
+  /** Checksums of the users and leases, for the other members: `users=…&leases=…&index=…`, and any `&disputed=ID`. */
   get digests(): string {
-    const { auth, lessor } = this.#state;
+    const { auth, lessor, consistentIndex } = this.#state;
     const disputed = Object.keys(this.#notes.notes.disputed ?? {}).map((id) => `&disputed=${id}`);
-    return `users=${auth.digest}&leases=${lessor.count}-${lessor.digest}${disputed.join('')}`;
+    const sums = `users=${auth.digest}&leases=${lessor.count}-${lessor.digest}`;
+    return `${sums}&index=${consistentIndex.index}${disputed.join('')}`;
+  }
+
+  /** Says with whom this member differs, while no majority has decided who is right. */
+  get dispute(): string | undefined {
+    const { disputed } = this.#notes.notes;
+    if (disputed === undefined) return undefined;
+    const ids = Object.keys(disputed).filter((id) => this.#state.membership.get(parseHexId(id) ?? 0n));
+    if (ids.length === 0) return undefined;
+    return `this member's data differs from that of ${ids.join(' and ')}, and no majority has decided who is right`;
   }
 
   /**
-   * @internal Whether this member, or one that it reaches, has found other keys at `id`, and no majority has decided.
+   * @internal Throws if a majority has other data. The status is Unavailable, on which clients repeat a read or a watch
+   * at another member.
+   */
+  requireNotOutvoted(): void {
+    const { isOutvoted, found } = this.#state.damage;
+    if (isOutvoted)
+      throw new MemberError('unhealthy', { detail: `a majority has outvoted this member: ${found?.problem}` });
+  }
+
+  /** @internal Throws in the same way if this member is outvoted, or has a {@link dispute}. */
+  requireUndisputed(): void {
+    this.requireNotOutvoted();
+    const { dispute } = this;
+    if (dispute) throw new MemberError('unhealthy', { detail: `${dispute}; run \`quoratectl doctor\`` });
+  }
+
+  /**
+   * @internal Whether this member, or one that it reaches, has found other data at `id`, and no majority has decided.
    * The others count because this member may have been down then, or may have copied their keys since.
    */
   async mayBeRight(id: bigint): Promise<boolean> {

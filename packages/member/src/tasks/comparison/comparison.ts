@@ -5,7 +5,8 @@ import { readCompactMarks } from '@quorate/protocol/internal';
 import type { ClusterMember } from '@quorate/snapshot';
 import type { RangeQuestion } from '../../replica/peers/agreement.ts';
 import type { Replica } from '../../replica/replica.ts';
-import { judge, type MemberHash, type Opinion, type Verdict } from '../../state/hash-comparison.ts';
+import { type Compared, judge, type MemberHash, type Opinion } from '../../state/hash-comparison.ts';
+import { Disputes, parts, type Subject } from './disputes.ts';
 import { EtcdComparison, type EtcdPeers } from './etcd-comparison.ts';
 
 /** A busy member with a slow disk hashes at least this many bytes of its database in a millisecond. */
@@ -26,6 +27,9 @@ const secondLookMs = 1000;
 const retriesMax = 7;
 const retryMs = 250;
 
+/** What the log and errors call each part of the data. */
+export const namesOfParts = { keys: 'keys', users: 'users or roles', leases: 'leases', members: 'members' } as const;
+
 export interface ComparisonOptions {
   readonly clock: Clock;
   readonly logger: Logger;
@@ -38,19 +42,8 @@ export interface ComparisonOptions {
   readonly etcd?: EtcdPeers | undefined;
   /** Whether another member responds to its peers at all. If absent, every member is assumed to. */
   readonly responds?: (urls: readonly string[]) => Promise<boolean>;
-}
-
-/** A verdict, and what it rests on. */
-export interface Compared extends Verdict {
-  /** The last revision that was compared. */
-  readonly revision: number;
-  readonly opinions: readonly Opinion[];
-  /** The other members whose hash is not this one's. */
-  readonly differingIds: readonly bigint[];
-  /** Whether every member, learners included, has this one's hash. */
-  readonly isUnanimous: boolean;
-  /** Why each of the other members was not compared. */
-  readonly errors: readonly string[];
+  /** If absent, users and leases are not compared. */
+  readonly states?: object;
 }
 
 /** One hash that is asked of all members. */
@@ -69,31 +62,48 @@ interface AllKeysOptions {
   readonly revision?: number;
   /** A member that is ahead of the leader differs too, and so does the leader if its own hash changes meanwhile. */
   readonly isLeader?: boolean;
+  /** A member that is ahead of this one differs too, since a dispute may be about the last writes. */
+  readonly endsDispute?: boolean;
   /** Waits for members that lag, but only until a majority agrees. */
   readonly needsOnlyMajority?: boolean;
   /** The operator has asked for hashes, although etcd serves nobody meanwhile. Otherwise its keys are read. */
   readonly hashesEtcd?: boolean;
 }
 
-/** Compares this member with the others, and reports its database as damaged if a majority differs from it. */
+/**
+ * Compares this member with the others. If a majority differs from it, its database is reported as damaged. A
+ * difference without a majority becomes a dispute.
+ */
 export class Comparison {
+  readonly disputes: Disputes;
+  /** For each half of the data, the last copied database in which it was confirmed. */
+  readonly confirmed: { keys?: object; state?: object } = {};
   readonly #member: Replica;
   readonly #options: ComparisonOptions;
 
   constructor(member: Replica, options: ComparisonOptions) {
     this.#member = member;
     this.#options = options;
+    this.disputes = new Disputes(member, options.logger);
+  }
+
+  /** Call it with the `copy` from before a comparison. It becomes an original once both halves are confirmed. */
+  async confirm(half: 'keys' | 'state', copy: object | undefined): Promise<void> {
+    if (copy === undefined) return;
+    this.confirmed[half] = copy;
+    const { keys, state } = this.confirmed;
+    if (keys === copy && (state === copy || !this.#options.states)) await this.#member.databaseNotes.confirm(copy);
   }
 
   /** Compares a hash that cannot differ between healthy members. */
-  async of(question: Question): Promise<Compared> {
-    return this.#conclude(await this.#gather(question));
+  async of(subject: Subject, question: Question): Promise<Compared> {
+    return this.#conclude(subject, await this.#gather(question));
   }
 
   /** Compares the hash of a compaction. A member remembers it if it has finished that compaction since its start. */
   ofCompaction(own: CompactionHash, options: Pick<AllKeysOptions, 'timeoutMs' | 'hashesEtcd'>): Promise<Compared> {
     const question = this.#hashKvQuestion(Promise.resolve(own), own.hashRevision, options);
-    return this.of(this.#sparingEtcd(question, own.hashRevision, options));
+    return this.of(parts.keys, this.#sparingEtcd(question, own.hashRevision, options));
   }
 
   /**
@@ -122,7 +132,7 @@ export class Comparison {
     };
     const compared = await this.#gather({ own: Promise.resolve({ ...own, hashRevision: revision }), ask });
     if (compared.differingIds.length > 0 || compared.errors.length > incomparable) return undefined;
-    if (compared.independentIds.includes(id)) await databaseNotes.confirm(copy);
+    if (compared.independentIds.includes(id)) await this.confirm('keys', copy);
     return compared;
   }
 
@@ -150,8 +160,18 @@ export class Comparison {
     if (isUnsteady) return { ...compared, suspectIds: [id] };
     // If no key is left, the hashes of healthy members differ during a compaction. So a difference must show twice.
     if (compared.suspectIds.length > 0) compared = await pause(this.#options.clock, secondLookMs).then(look);
-    if (options.revision === undefined && compared.independentIds.includes(id)) await databaseNotes.confirm(copy);
-    return this.#conclude(compared);
+    if (options.revision === undefined && compared.independentIds.includes(id)) await this.confirm('keys', copy);
+    this.#conclude(parts.keys, compared);
+    // An earlier revision may begin a dispute, but says too little to end one.
+    if (options.revision !== undefined && !compared.suspectIds.includes(0n)) return compared;
+    const { majorityIds, suspectIds, comparedIds } = compared;
+    if (majorityIds.length > 0 && options.endsDispute) {
+      // The keys of etcd do not show whether it has later revisions, so only its hash outvotes a silent member.
+      const silentIds = state.membership.list().flatMap((peer) => (comparedIds.includes(peer.id) ? [] : peer.id));
+      this.disputes.outvote([...suspectIds, ...(options.hashesEtcd ? silentIds : [])]);
+    }
+    await this.disputes.record(parts.keys, compared);
+    return compared;
   }
 
   /** Hashes the same keys again. `finished` is the last compaction that was complete before the first hash. */
@@ -177,7 +197,7 @@ export class Comparison {
       const response = await hashOf(peer.peerUrls, asked, options.timeoutMs).catch((error) => ({ error }));
       if ('error' in response) return again(response.error);
       const { compactRevision, hashRevision } = await own;
-      if (options.isLeader) {
+      if (options.isLeader || options.endsDispute) {
         await this.#member.linearizableBarrier();
         const isAhead = response.revision > store.revision || response.compactRevision > store.compactRevision;
         if (isAhead) return { ...response, hash: -1 };
@@ -278,11 +298,12 @@ export class Comparison {
     return { ...judge(opinions, voterIds), revision, opinions, differingIds, isUnanimous, errors };
   }
 
-  #conclude(compared: Compared): Compared {
+  #conclude({ part = 'keys' }: Subject, compared: Compared): Compared {
     const { id, state } = this.#member;
     const { suspectIds, majorityIds: trustedIds, revision } = compared;
     if (suspectIds.includes(id)) {
-      const problem = `at revision ${revision} its keys differ from those of ${trustedIds.map(hexId).join(' and ')}`;
+      const others = trustedIds.map(hexId).join(' and ');
+      const problem = `at revision ${revision} its ${namesOfParts[part]} differ from those of ${others}`;
       state.damage.report({ kind: 'content', problem, trustedIds });
     }
     return compared;

@@ -3,16 +3,12 @@ import type { CompactionHash } from '@quorate/mvcc-store';
 import { Periodic, pause } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType, hexId } from '@quorate/protocol';
 import { exponentialBackoffMs, patientHashMs } from '@quorate/protocol/internal';
+import type { ClusterMember } from '@quorate/snapshot';
 import type { Replica } from '../../replica/replica.ts';
+import type { Compared, Provenance } from '../../state/hash-comparison.ts';
 import { FatalMemberError } from '../../state/member-error.ts';
-import {
-  type Compared,
-  Comparison,
-  type ComparisonOptions,
-  differenceFields,
-  hashMsMax,
-  hashMsMin,
-} from './comparison.ts';
+import { Arbitration } from './arbitration.ts';
+import { Comparison, type ComparisonOptions, differenceFields, hashMsMax, hashMsMin } from './comparison.ts';
 import { RangeCheck, type RangeCheckOptions, roundMs } from './range-check.ts';
 import { StateComparison, type StateComparisonOptions, stateRoundMs } from './state-comparison.ts';
 
@@ -151,8 +147,18 @@ export class CorruptionChecks {
   start(): void {
     const { ranges, states, periodicMs, compactionMs, repairsDivergence, includesEtcd } = this.#options;
     if (ranges) this.#compareRanges(ranges);
-    const stateComparison = states && new StateComparison(this.#member, states);
-    if (stateComparison) this.#repeat(this.#staggered(stateRoundMs), () => stateComparison.round());
+    if (states) {
+      const check = new StateComparison(this.#member, this.#comparison, states, (peer) => this.#provenanceOf(peer));
+      this.#repeat(this.#staggered(stateRoundMs), () => check.round());
+    }
+    const arbitration = new Arbitration(this.#member, this.#comparison, {
+      clock: this.#options.clock,
+      isReachable: (id) => states?.isReachable(id) ?? true,
+      hashesRanges: (id) => ranges?.canAnswer(id) ?? false,
+      includesEtcd: () => includesEtcd?.() ?? false,
+      timeoutMs: () => this.#backgroundMsMax,
+    });
+    this.#repeat(alarmPauseMs, () => arbitration.round());
     if (this.#isInitialCheckOpen) this.#finishInitialCheck();
     if (periodicMs !== undefined) this.#comparePeriodically(periodicMs);
     if (compactionMs !== undefined) this.#compareCompactionsAsLeader(compactionMs);
@@ -179,11 +185,24 @@ export class CorruptionChecks {
     return summed || this.#comparison.ofAllKeys({ timeoutMs: Math.floor(timeoutMs) });
   }
 
+  /** Every release that tells its users and leases says with each hash where its database is from. */
+  async #provenanceOf({ peerUrls }: ClusterMember): Promise<Provenance> {
+    const { ranges } = this.#options;
+    const floor = Math.max(0, this.#member.state.store.compactRevision);
+    const nothing = { from: 0, to: 0, floor, hash: 0, index: 0, revision: 0 };
+    if (!ranges) throw new Error('no member is asked for ranges');
+    const { isCopy = false, isOutvoted = false } = await ranges.hashOf(peerUrls, nothing);
+    return { isCopy, isOutvoted };
+  }
+
   #compareRanges(ranges: RangeCheckOptions): void {
     const create = () => new RangeCheck(this.#member, this.#comparison, ranges, this.#options.logger);
     let check = create();
     this.#repeat(this.#staggered(roundMs), () => {
-      if (check.backend !== this.#member.state.store.backend) check = create();
+      if (check.backend !== this.#member.state.store.backend) {
+        this.#comparison.disputes.reload();
+        check = create();
+      }
       return check.round();
     });
   }
@@ -249,7 +268,10 @@ export class CorruptionChecks {
         const startMs = clock.monotonicMs();
         if (hashes.length > 0 && startMs >= restUntilMs && this.#needsHashKv()) {
           if (this.#options.includesEtcd?.()) restUntilMs = startMs + etcdRestMs;
-          await this.#comparison.ofCompaction(waiting.own, { timeoutMs: this.#backgroundMsMax });
+          const options = { timeoutMs: this.#backgroundMsMax };
+          const { suspectIds } = await this.#comparison.ofCompaction(waiting.own, options);
+          // Only a difference in what is left after the compaction is worth a dispute.
+          if (suspectIds.includes(0n)) await this.#comparison.ofAllKeys(options);
         }
       }
       const [own] = hashes;
@@ -260,17 +282,18 @@ export class CorruptionChecks {
   /** Lets members that hash no ranges confirm a copied database. */
   #confirmCopies(isWanted: () => boolean): void {
     const { clock, logger } = this.#options;
+    const { databaseNotes } = this.#member;
+    const isOpen = () => databaseNotes.copy !== undefined && databaseNotes.copy !== this.#comparison.confirmed.keys;
     let [attempts, dueMs] = [0, 0];
     this.#repeat(alarmPauseMs, async () => {
-      if (this.#member.databaseNotes.copy === undefined) attempts = 0;
+      if (!isOpen()) attempts = 0;
       else if (clock.monotonicMs() >= dueMs && isWanted() && this.#needsHashKv()) {
         dueMs = clock.monotonicMs() + exponentialBackoffMs(++attempts, copyPauseMsMin, copyPauseMsMax);
         await this.#member.linearizableBarrier();
         const compared = await this.#comparison.ofAllKeys({ timeoutMs: this.#backgroundMsMax });
         const { suspectIds, errors } = compared;
         if (suspectIds.length > 0) logger.error('members have different keys', differenceFields(compared));
-        else if (this.#member.databaseNotes.copy !== undefined)
-          logger.warn('the copied database is not confirmed yet', { errors });
+        else if (isOpen()) logger.warn('the copied database is not confirmed yet', { errors });
       }
     });
   }

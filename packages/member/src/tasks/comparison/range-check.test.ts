@@ -166,10 +166,32 @@ it('two members that differ wait for the third', async () => {
   await cluster.clock.advance(11_000);
   expect(outvotedOf(cluster)).toEqual([]);
   expect(cluster.leader.member.agreement.differingIds).toEqual([odd.id]);
+  for (const { member } of cluster.running) expect(() => member.agreement.requireUndisputed()).toThrow('no majority');
   await third.start();
   await cluster.clock.advance(11_000);
   expect(outvotedOf(cluster)).toEqual([odd]);
   expect(cluster.running.filter(({ member }) => member.databaseNotes.notes.disputed)).toEqual([]);
+});
+
+it('a member with inconsistent records is outvoted like any other', async () => {
+  const cluster = await started();
+  const odd = cluster.follower;
+  changeRecord(odd);
+  for (const member of cluster.members) cluster.silent.add(member.id);
+  odd.member.state.damage.report({ kind: 'content', problem: 'a record is missing' });
+  compare(cluster, odd);
+  await cluster.clock.advance(6000);
+  expect(odd.member.state.damage.isOutvoted).toBe(true);
+});
+
+it('a dispute ends at once when the other member is removed', async () => {
+  const cluster = await started();
+  const { leader, follower: odd } = cluster;
+  await cluster.finish(leader.member.databaseNotes.note({ disputed: { [odd.id.toString(16)]: [{ from: 1, to: 2 }] } }));
+  expect(leader.member.agreement.dispute).toBeDefined();
+  await cluster.clock.advance(6000);
+  await cluster.finish(leader.member.membershipRequests.remove(odd.id));
+  expect(leader.member.agreement.dispute).toBeUndefined();
 });
 
 it('a wrong member and its copy neither outvote the right one nor keep it from starting, nor replace it', async () => {

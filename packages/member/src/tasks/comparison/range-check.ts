@@ -1,11 +1,10 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import type { Logger } from '@quorate/ports';
 import type { ClusterMember } from '@quorate/snapshot';
 import type { RangeQuestion } from '../../replica/peers/agreement.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { MemberHash } from '../../state/hash-comparison.ts';
 import { type Comparison, differenceFields } from './comparison.ts';
-import { Disputes, type Range } from './disputes.ts';
+import type { Disputes, Range } from './disputes.ts';
 
 /** Time between two rounds, in milliseconds. */
 export const roundMs = 5_000;
@@ -77,7 +76,7 @@ export class RangeCheck {
     this.#logger = logger;
     this.#firstRevision = store.revision;
     this.#newest = Math.max(0, store.revision - recentRevisions);
-    this.#disputes = new Disputes(member, logger);
+    this.#disputes = comparison.disputes;
     member.agreement.revision = 0;
   }
 
@@ -99,7 +98,7 @@ export class RangeCheck {
     const written = { from: this.#newest, to: state.store.revision };
     if (written.from !== written.to) this.#newest = await this.#compare(written, newBytesMax);
     await this.#compareOld(copy !== undefined);
-    if (this.#confirmed.upTo >= this.#firstRevision) await databaseNotes.confirm(copy);
+    if (this.#confirmed.upTo >= this.#firstRevision) await this.#comparison.confirm('keys', copy);
   }
 
   /** Closes the first gap in what all members agree on, if they all respond. Otherwise continues the pass. */
@@ -127,7 +126,8 @@ export class RangeCheck {
       return hashOf(peer.peerUrls, { ...range, index, revision });
     };
     if (store.backend !== this.backend) throw new Error('the database was replaced during the comparison');
-    const compared = await this.#comparison.of({ own: Promise.resolve({ ...range, hashRevision: range.to }), ask });
+    const own = Promise.resolve({ ...range, hashRevision: range.to });
+    const compared = await this.#comparison.of(wanted, { own, ask });
     const { comparedIds, differingIds, isUnanimous } = compared;
     if (comparedIds.length === 1 && floorMin === 0 && agreement.askedFloor > floor) {
       return this.#compare(wanted, costBytesMax, agreement.askedFloor);
@@ -136,15 +136,14 @@ export class RangeCheck {
     if (isUnanimous) this.#agreed.add(range);
     if (compared.independentIds.includes(id)) this.#confirmed.add(range);
     if (differingIds.length > 0) this.#agreed.forgetAfter(range.from);
-    if (differingIds.some((other) => !this.#disputes.has(other))) {
+    if (differingIds.some((other) => !agreement.differingIds.includes(other))) {
       this.#logger.error('members have different keys', {
         ...differenceFields(compared),
         'after-revision': range.from,
-        ...(compared.suspectIds.includes(0n) && { 'what-to-do': adviceOf('members-differ/undecided') }),
       });
     }
     agreement.revision = this.#agreed.upTo;
-    await this.#disputes.record(wanted, range, compared);
+    await this.#disputes.record(wanted, compared, range);
     // If nobody has responded, as while a compaction is being applied, the range is asked for again.
     return comparedIds.length > 1 ? range.to : range.from;
   }

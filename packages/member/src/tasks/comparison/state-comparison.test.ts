@@ -2,7 +2,9 @@ import { pause, silentLogger } from '@quorate/ports';
 import { AuthRoleAddRequest, LeaseGrantRequest, LeaseRevokeRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { memberOf, TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
-import { StateComparison, type StateView } from './state-comparison.ts';
+import { Comparison } from './comparison.ts';
+import { StateComparison, type StateComparisonOptions } from './state-comparison.ts';
+import type { StateView } from './state-trail.ts';
 
 async function setUp(isEtcd = false) {
   const cluster = await TestCluster.started(3);
@@ -13,21 +15,34 @@ async function setUp(isEtcd = false) {
     (cluster.running.find(({ id }) => memberOf(id).peerUrls[0] === url) as TestMember).member;
   const logged: string[] = [];
   const hooks = { around: async (view: () => StateView) => view() };
-  const comparison = new StateComparison(asker.member, {
+  const reachable = new Set([asker.id, other.id]);
+  const states: StateComparisonOptions = {
     logger: { ...silentLogger, error: (message) => logged.push(message) },
-    isReachable: (id) => id === other.id,
+    isReachable: (id) => reachable.has(id),
     catchUp: (urls) => at(urls).linearizableBarrier(),
     viewOf: (urls) =>
       hooks.around(() => ({
         members: at(urls).state.membership.list(),
         digests: isEtcd ? undefined : at(urls).agreement.digests,
       })),
-  });
+  };
+  const compare = ({ member }: TestMember) => {
+    const hashOf = () => expect.unreachable();
+    const comparison = new Comparison(member, { clock: cluster.clock, logger: silentLogger, hashOf, states });
+    const check = new StateComparison(
+      member,
+      comparison,
+      states,
+      async (peer) => at(peer.peerUrls).agreement.provenance,
+    );
+    return { comparison, round: () => cluster.finish(check.round()) };
+  };
+  const own = compare(asker);
   const round = async () => {
-    await cluster.finish(comparison.round());
+    await own.round();
     return Object.entries(asker.member.agreement.differingIn).flatMap(([part, ids]) => (ids.has(other.id) ? part : []));
   };
-  return { cluster, other, logged, round, hooks };
+  return { cluster, asker, other, logged, round, hooks, reachable, compare };
 }
 
 const changes: Record<string, (state: TestMember['member']['state']) => unknown> = {
@@ -43,13 +58,13 @@ const changes: Record<string, (state: TestMember['member']['state']) => unknown>
   },
 };
 
-it.each(Object.keys(changes))('other %s are reported once, and stop nobody', async (part) => {
-  const { cluster, other, logged, round } = await setUp();
+it.each(Object.keys(changes))('other %s are reported once, and disputed unless they are members', async (part) => {
+  const { cluster, asker, other, logged, round } = await setUp();
   expect(await round()).toEqual([]);
   changes[part]?.(other.member.state);
   expect([await round(), await round()]).toEqual([[part], [part]]);
   expect(logged).toEqual([expect.stringContaining(`members have different ${part}`)]);
-  await other.put('key', 'value');
+  expect(asker.member.agreement.dispute !== undefined).toBe(part !== 'members');
   expect(cluster.members.map(({ end }) => end)).toEqual([undefined, undefined, undefined]);
 });
 
@@ -92,4 +107,79 @@ it('a member that lags, or has restarted, does not differ', async () => {
   await other.stop();
   await other.start();
   expect([await round(), logged]).toEqual([[], []]);
+});
+
+it.each(['users', 'leases'])(
+  'a dispute about %s outlasts a restart, and ends when a majority outvotes',
+  async (part) => {
+    const { cluster, asker, other, round, reachable, compare } = await setUp();
+    changes[part]?.(other.member.state);
+    await round();
+    await asker.stop();
+    await asker.start();
+    expect(asker.member.agreement.dispute).toContain('no majority has decided');
+    reachable.add(cluster.leader.id);
+    await cluster.clock.advance(500);
+    for (const member of [asker, other]) await compare(member).round();
+    expect(cluster.members.filter(({ member }) => member.agreement.dispute)).toEqual([]);
+    expect(cluster.members.filter(({ member }) => member.state.damage.isOutvoted)).toEqual([other]);
+    expect(other.member.state.damage.found?.problem).toContain(`its ${part}`);
+    // The verdict stands without the majority, also for a member that has forgotten it.
+    reachable.delete(cluster.leader.id);
+    await compare(asker).round();
+    expect(asker.member.agreement.dispute).toBeUndefined();
+  },
+);
+
+it('another count of changes to the same users is only reported', async () => {
+  const { asker, other, round } = await setUp();
+  const { auth } = other.member.state;
+  changes.users?.(other.member.state);
+  auth.apply({ kind: 'authRoleDelete', request: { role: 'r' } }, 1);
+  expect([await round(), asker.member.agreement.dispute]).toEqual([['users'], undefined]);
+});
+
+it.each([false, true])('while leases come and go, a member is outvoted only if it differs (%s)', async (differs) => {
+  const { cluster, asker, round, hooks, reachable } = await setUp();
+  const { member } = cluster.leader;
+  reachable.add(member.id);
+  if (differs) changes.leases?.(asker.member.state);
+  let id = 1n;
+  const grant = async () => {
+    const request = LeaseGrantRequest.create({ id: ++id, ttl: 600 });
+    await member.propose('leaseGrant', request, LeaseGrantRequest.encode(request));
+    await pause(cluster.clock, 100);
+  };
+  let last: Promise<unknown> = Promise.resolve();
+  // One after the other, so that no two responses show the same leases.
+  hooks.around = (view) => {
+    const seen = last.then(grant).then(view);
+    last = seen.then(grant);
+    return last.then(() => seen);
+  };
+  await round();
+  expect([asker.member.state.damage.isOutvoted, asker.member.agreement.dispute]).toEqual([differs, undefined]);
+});
+
+it('a member that has restarted since it caught up does not differ', async () => {
+  const { cluster, asker, other, round, hooks } = await setUp();
+  const earlier = other.member.agreement.digests;
+  await cluster.leader.grant(2n, 600);
+  await cluster.clock.advance(500);
+  hooks.around = async (view) => ({ ...view(), digests: earlier });
+  expect([await round(), asker.member.agreement.dispute]).toEqual([[], undefined]);
+});
+
+it.each([false, true])('a copy with confirmed keys stays a copy only if it has wrong users (%s)', async (differs) => {
+  const { cluster, asker, other, reachable, compare } = await setUp();
+  const { databaseNotes } = asker.member;
+  reachable.add(cluster.leader.id);
+  for (const { member } of differs ? [asker, other] : []) changes.users?.(member.state);
+  await cluster.finish(databaseNotes.noteCopy(other.id));
+  const { comparison, round } = compare(asker);
+  await cluster.finish(comparison.confirm('keys', databaseNotes.copy));
+  await round();
+  await compare(cluster.leader).round();
+  expect(databaseNotes.copy !== undefined).toBe(differs);
+  expect(cluster.leader.member.state.damage.found).toBeUndefined();
 });
