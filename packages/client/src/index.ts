@@ -79,7 +79,7 @@ export type { CopyOptions, Mirror, MirrorOptions } from './mirror/mirror.ts';
 
 export type { Auth, RolePermission } from './auth/auth.ts';
 export type { Cluster, MembersResult } from './cluster/cluster.ts';
-export type { Maintenance, SnapshotChunk } from './maintenance/maintenance.ts';
+export type { Maintenance, SnapshotChunk, SnapshotOptions } from './maintenance/maintenance.ts';
 
 // Errors.
 

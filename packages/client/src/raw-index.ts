@@ -16,3 +16,4 @@ export type { CallKind, StreamOptions, Transport } from './connection/transport.
 export { EtcdError, isEtcdError } from './errors/etcd-error.ts';
 export { errorFromStatus } from './errors/from-status.ts';
 export { fromKey, type KeyRange, prefix } from './kv/key-range.ts';
+export { currentEndpoint, mayBeStale } from './maintenance/current-endpoint.ts';

@@ -193,6 +193,8 @@ const table: Table = {
     MemberPromote: { ...clusterChange, gateway: ['cluster/member/promote'] },
     MemberList: {
       ...status,
+      // A learner that is there for snapshots shows with it that it has all acknowledged writes.
+      learners: 'ours',
       gateway: ['cluster/member/list'],
       variants: [[({ linearizable }) => linearizable, { catchesUp: 'always' }]],
     },

@@ -87,7 +87,7 @@ export class WatchSource implements BackupSource {
     async function* chunks(): AsyncGenerator<Uint8Array> {
       const sample = new KeySample();
       try {
-        for await (const { bytes } of client.maintenance.snapshot({ endpoint })) {
+        for await (const { bytes } of client.maintenance.snapshot({ endpoint, allowStale: true })) {
           sample.push(bytes);
           yield bytes;
         }

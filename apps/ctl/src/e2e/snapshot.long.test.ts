@@ -1,5 +1,7 @@
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { EtcdClient } from '@quorate/client';
+import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
 import { PeerNetwork } from '../../../../tools/e2e/src/network/peer-network.ts';
 import { Cluster, MemberProcess } from './harness.ts';
@@ -32,17 +34,60 @@ it('saves from a member that is up to date, and deletes nothing for the snapshot
 
   const good = readdirSync(folder);
   const refusals = await Promise.all([
+    save([lost.endpoint], 'stale.db --command-timeout 1s'),
+    runTool('ours', 'etcdctl', ['--endpoints', lost.endpoint, 'snapshot', 'save', `${folder}/stale.db`]),
     save(aliases, 'stale.db --command-timeout 1s'),
     save([lost.endpoint], '{time}.db --keep 1 --command-timeout 1s'),
     save([lost.endpoint], 'room-{time}.db --make-room --command-timeout 1s'),
   ]);
-  for (const refusal of refusals) expect(refusal).toMatchObject({ code: 5, stdout: '' });
+  for (const { code, stdout, stderr } of refusals) {
+    expect([code, `${stdout}`, stderr]).toEqual([5, '', expect.stringContaining('add --allow-stale')]);
+  }
+  expect(await save([lost.endpoint], '{time}.db --keep 1 --allow-stale')).toMatchObject({ code: 128 });
+  expect(await save(aliases, 'stale.db --allow-stale')).toMatchObject({ code: 128 });
   expect(readdirSync(folder)).toEqual(good);
-  expect(await save([lost.endpoint], 'stale.db')).toMatchObject({ code: 0 });
+  expect(await save([lost.endpoint], 'stale.db --allow-stale')).toMatchObject({ code: 0 });
   expect(await revisionOf('stale.db')).toBeLessThan(2);
+
+  await using client = new EtcdClient({ endpoints: lost.endpoint, callTimeoutMs: 1000 });
+  await expect(Array.fromAsync(client.maintenance.snapshot())).rejects.toThrow('pass allowStale');
+  expect(await Array.fromAsync(client.maintenance.snapshot({ allowStale: true }))).not.toEqual([]);
 });
 
-it('keeps the snapshots of a learner', async () => {
+for (const release of [undefined, '3.4', '3.5'] as const) {
+  const title = `saves from ${release ? `etcd ${release}` : 'Quorate'} despite alarms, and without a quorum only on request`;
+  it.runIf(release === undefined || 'path' in findRealEtcd('etcd', release))(title, async () => {
+    const options = release && {
+      kind: 'etcd' as const,
+      program: [realEtcdProgram('etcd', release)],
+      flags: ['--logger=zap'],
+    };
+    await using cluster = await Cluster.start([options ?? {}, options ?? {}]);
+    const [member, other] = cluster.members as [MemberProcess, MemberProcess];
+    const run = (line: string) => ctl(`--endpoints ${member.endpoint} ${line}`);
+    const save = (rest: string) => run(`snapshot save ${member.folder}/saved.db ${rest}`);
+    for (const line of ['user add root:pw', 'user grant-role root root', 'user add u:pw', 'auth enable'])
+      await run(line);
+    expect(await save('--user root:pw')).toMatchObject({ code: 0 });
+    const denied = await save('--user u:pw');
+    expect(denied.stderr).toContain('permission denied');
+    expect(denied.stderr).not.toContain('--allow-stale');
+    expect(await run('auth disable --user root:pw')).toMatchObject({ code: 0 });
+    for (const alarm of ['NOSPACE', 'CORRUPT']) {
+      const body = JSON.stringify({ action: 'ACTIVATE', memberID: '1', alarm });
+      expect((await fetch(`${member.endpoint}/v3/maintenance/alarm`, { method: 'POST', body })).ok).toBe(true);
+      expect(await save('--command-timeout 20s')).toMatchObject({ code: 0 });
+    }
+    await other.stop('SIGKILL');
+    expect(await save('--command-timeout 1s')).toMatchObject({
+      code: 5,
+      stderr: expect.stringContaining('--allow-stale'),
+    });
+    expect(await save('--allow-stale')).toMatchObject({ code: 0 });
+  });
+}
+
+it('keeps the snapshots of a learner, as long as it has a leader', async () => {
   await using voter = await MemberProcess.single();
   await using learner = await MemberProcess.prepare({ name: 'learner' });
   await ctl(`--endpoints ${voter.endpoint} member add learner --learner --peer-urls ${learner.peerUrl}`);
@@ -50,6 +95,9 @@ it('keeps the snapshots of a learner', async () => {
   await learner.ready();
   const saved = await ctl(`--endpoints ${learner.endpoint} snapshot save ${learner.folder}/{time}.db --keep 1`);
   expect(saved).toMatchObject({ code: 0, stderr: '' });
+  await voter.stop('SIGKILL');
+  const refused = await ctl(`--endpoints ${learner.endpoint} snapshot save ${learner.folder}/db --command-timeout 1s`);
+  expect(refused).toMatchObject({ code: 5, stderr: expect.stringContaining('--allow-stale') });
 });
 
 it('restores --if-missing into an empty --wal-dir, once', async () => {

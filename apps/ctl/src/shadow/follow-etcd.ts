@@ -109,7 +109,7 @@ async function openSnapshot(run: Run, sizeBytes: number): Promise<Replay> {
   signal.throwIfAborted();
   progress.doing = 'Taking a snapshot';
   async function* blobs(): AsyncGenerator<Uint8Array> {
-    for await (const { bytes } of client.maintenance.snapshot({ endpoint, signal })) yield bytes;
+    for await (const { bytes } of client.maintenance.snapshot({ endpoint, signal, allowStale: true })) yield bytes;
   }
   await saveDatabaseSnapshot(disk, path, blobs());
   await truncate(path, (await verifyDatabaseSnapshot(disk, path)).databaseBytes);

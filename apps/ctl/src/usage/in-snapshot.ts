@@ -26,7 +26,7 @@ export async function inSnapshot<Result extends object>(
   const remove = () => rmSync(folder, { recursive: true, force: true });
   process.once('exit', remove);
   async function* blobs(): AsyncGenerator<Uint8Array> {
-    for await (const { bytes } of maintenance.snapshot({ signal })) yield bytes;
+    for await (const { bytes } of maintenance.snapshot({ signal, allowStale: true })) yield bytes;
   }
   try {
     const { revision } = await kv.range(Uint8Array.of(0), { countOnly: true, signal });

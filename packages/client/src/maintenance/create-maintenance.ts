@@ -2,9 +2,11 @@ import { AlarmAction, type AlarmMember, AlarmType, DowngradeAction, ServingStatu
 import type { CallOptions } from '../connection/call-options.ts';
 import { readMessages } from '../connection/read-messages.ts';
 import type { Transport } from '../connection/transport.ts';
+import { EtcdError } from '../errors/etcd-error.ts';
 import { checkEnum } from '../errors/local-errors.ts';
 import { headerOf } from '../kv/results.ts';
-import type { Maintenance, SnapshotChunk } from './maintenance.ts';
+import { currentEndpoint, mayBeStale } from './current-endpoint.ts';
+import type { Maintenance, SnapshotChunk, SnapshotOptions } from './maintenance.ts';
 
 const rpcs = services['etcdserverpb.Maintenance'];
 
@@ -57,9 +59,16 @@ async function activeAlarms(transport: Transport, options: CallOptions | undefin
 
 async function* snapshotChunks(
   transport: Transport,
-  options: CallOptions,
+  { allowStale = false, ...given }: SnapshotOptions,
 ): AsyncGenerator<SnapshotChunk, void, undefined> {
+  const options = allowStale ? given : { ...given, endpoint: await currentEndpoint(transport, given).catch(refuse) };
   for await (const { blob, remainingBytes, version } of readMessages(transport, rpcs.Snapshot, {}, options)) {
     yield { bytes: blob, remainingBytes, version };
   }
+}
+
+function refuse(error: unknown): never {
+  if (!mayBeStale(error)) throw error;
+  const message = `${error.message}\nThe member may lack acknowledged writes. To get what it has, pass allowStale.`;
+  throw new EtcdError(error.code, { ...error, message, cause: error });
 }

@@ -9,6 +9,11 @@ import type {
 } from '@quorate/protocol';
 import type { CallOptions } from '../connection/call-options.ts';
 
+export interface SnapshotOptions extends CallOptions {
+  /** Skips the check that the member has all acknowledged writes, which needs a quorum. */
+  readonly allowStale?: boolean | undefined;
+}
+
 /** A chunk of a database snapshot. */
 export interface SnapshotChunk {
   readonly bytes: Uint8Array;
@@ -50,9 +55,9 @@ export interface Maintenance {
   moveLeader(targetId: bigint, options?: CallOptions): Promise<void>;
   /**
    * Streams a snapshot of the member's database. Its last 32 bytes are the SHA-256 of the rest. There is no time limit
-   * by default.
+   * by default. It first checks that the member has all writes that were acknowledged before the call.
    */
-  snapshot(options?: CallOptions): AsyncIterableIterator<SnapshotChunk>;
+  snapshot(options?: SnapshotOptions): AsyncIterableIterator<SnapshotChunk>;
   /** Validates, enables or cancels a downgrade. Resolves with the cluster's version. */
   downgrade(
     action: DowngradeAction,

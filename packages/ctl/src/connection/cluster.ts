@@ -4,6 +4,7 @@ import {
   type CallOptions,
   type ClientOptions,
   type Connection,
+  currentEndpoint,
   readMessages,
 } from '@quorate/client/raw';
 import { shellCommand } from '@quorate/ports/internal';
@@ -92,6 +93,11 @@ export class Cluster implements Disposable {
 
   get endpoints(): readonly string[] {
     return [this.#settings.endpoints].flat();
+  }
+
+  /** The first endpoint whose member has all acknowledged writes. Rejects with the client's own error. */
+  async currentEndpoint(): Promise<string> {
+    return currentEndpoint((await this.#open()).transport, { signal: this.#context.io.interrupted });
   }
 
   /** The user that the cluster sees; `undefined` if there is none, or if it is unknown. */

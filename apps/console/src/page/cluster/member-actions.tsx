@@ -2,11 +2,12 @@ import { damageOf, isInCluster } from '@quorate/diagnosis/internal';
 import { useState } from 'preact/hooks';
 import { nameText } from '../gateway/visible-text.ts';
 import { Menu } from '../parts/menu.tsx';
+import { Confirm } from '../parts/parts.tsx';
 import { mayAdminister, ownRights } from '../users/own-rights.ts';
 import { type ClusterView, leaderOf, type MemberView, nameOf } from './cluster-state.ts';
 import { Defragment } from './defragment.tsx';
 import { type MemberActionProps, MoveLeader, PromoteMember, RemoveMember, ReplaceMember } from './membership.tsx';
-import { saveSnapshot, snapshotProgress } from './snapshot.ts';
+import { doubtAbout, saveSnapshot, snapshotProgress } from './snapshot.ts';
 
 const questions = {
   lead: { label: 'Make leader', Dialog: MoveLeader },
@@ -43,13 +44,16 @@ export function MemberActions({
 }: Omit<MemberActionProps, 'onClose'> & { readonly onError: (error: Error) => void }) {
   const [asked, setAsked] = useState<QuestionName>();
   const Question = asked && questions[asked].Dialog;
+  const [doubt, setDoubt] = useState<string>();
   const save = () => {
     const stamp = new Date().toISOString().slice(0, 19).replaceAll(':', '-');
     saveSnapshot(member.id, `${member.name}-${stamp}.db`).catch(onError);
   };
+  const saveIfCurrent = () =>
+    doubtAbout(member.id, member.status?.version ?? '').then((found) => (found ? setDoubt(found) : save()), onError);
   const maySave = member.status && !damageOf(member) && ownRights.value?.isAdmin && !snapshotProgress.value;
   const items = [
-    ...(maySave ? [{ label: 'Save a snapshot', onSelect: save }] : []),
+    ...(maySave ? [{ label: 'Save a snapshot', onSelect: saveIfCurrent }] : []),
     ...(mayAdminister() ? changesFor(member, view) : []).map((name) => ({
       label: questions[name].label,
       isDangerous: name === 'remove' || name === 'replace',
@@ -60,6 +64,20 @@ export function MemberActions({
     <>
       <Menu label={`Actions for ${nameText(nameOf(member))}`} items={items} />
       {Question && <Question member={member} view={view} onClose={() => setAsked(undefined)} />}
+      {doubt && (
+        <Confirm
+          title={`${nameText(nameOf(member))} may lack acknowledged writes`}
+          action="Save anyway"
+          isDangerous
+          onClose={() => setDoubt(undefined)}
+          onConfirm={async () => save()}
+        >
+          <p>
+            No quorum has confirmed that it is up to date ({doubt}). Save from another member, unless this one has all
+            that is left.
+          </p>
+        </Confirm>
+      )}
     </>
   );
 }

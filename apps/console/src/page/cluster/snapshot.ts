@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { fromBase64 } from '../gateway/bytes.ts';
-import { messages } from '../gateway/call.ts';
+import { call, lacksQuorum, messages } from '../gateway/call.ts';
 import { saveFile } from '../parts/save-file.ts';
 
 /** The progress of a database download. */
@@ -15,6 +15,22 @@ export const snapshotProgress = signal<SnapshotProgress | undefined>(undefined);
 
 /** The download is passed to the browser in blobs of this size in bytes, which it can move to disk. */
 const partBytes = 32 * 1024 * 1024;
+
+/**
+ * Why the member is not known to have all acknowledged writes; undefined if it has them. A linearizable list of members
+ * shows that even if keys cannot be read, but only from etcd 3.5 on.
+ */
+export async function doubtAbout(memberId: string, version: string): Promise<string | undefined> {
+  const options = { member: memberId };
+  try {
+    if (/^3\.[0-4]\./.test(version)) await call('kv/range', { key: btoa('health'), count_only: true }, options);
+    else await call('cluster/member/list', { linearizable: true }, options);
+    return undefined;
+  } catch (error) {
+    if (error instanceof Error && (lacksQuorum(error) || error.message.includes('for learner'))) return error.message;
+    throw error;
+  }
+}
 
 /**
  * Saves a member's database as a file, the same one that `etcdctl snapshot save` writes. Rejects with a `GatewayError`.

@@ -10,6 +10,7 @@ export const snapshotSaveCommand: CommandSpec = {
   short: 'Stores an etcd node backend snapshot to a given file',
   long: '{time} in the file name is replaced by the current time.\n',
   flags: [
+    boolFlag('allow-stale', 'Save without a quorum, although the member may lack acknowledged writes'),
     uintFlag('keep', 0, 'Number of snapshots to keep; older ones are deleted. Requires {time} in the file name'),
     boolFlag(
       'make-room',

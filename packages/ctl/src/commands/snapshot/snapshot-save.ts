@@ -1,9 +1,11 @@
+import { mayBeStale } from '@quorate/client/raw';
 import { NodeDisk } from '@quorate/node-ports';
 import { DiskError } from '@quorate/ports';
-import { RangeRequest, SnapshotRequest, services } from '@quorate/protocol';
+import { SnapshotRequest, services } from '@quorate/protocol';
 import { saveDatabaseSnapshot } from '@quorate/snapshot';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
+import { explainError, serverText } from '../../connection/explain-error.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { ProgressBar } from '../../progress/progress-bar.ts';
 import { DatedFiles } from './dated-files.ts';
@@ -23,6 +25,12 @@ export async function snapshotSave(context: CommandContext): Promise<void> {
   if (deletingFlag && !dated) {
     throw badArguments(`${deletingFlag} requires {time} in the file name, such as backup-{time}.db`);
   }
+  const allowsStale = flags.bool('allow-stale');
+  if (deletingFlag && allowsStale) {
+    throw badArguments(
+      `--allow-stale cannot be used with ${deletingFlag}, which may delete snapshots with later writes`,
+    );
+  }
   const path = dated?.at(new Date()) ?? name;
   using cluster = await Cluster.connect(context);
   const { endpoints } = cluster;
@@ -33,14 +41,16 @@ export async function snapshotSave(context: CommandContext): Promise<void> {
       `snapshot must be requested to one selected node, not multiple [${endpoints.join(' ')}]`,
     );
   }
+  if (endpoints.length > 1 && allowsStale) {
+    throw badArguments('--allow-stale needs a single endpoint: `endpoint status` shows which member has the most');
+  }
   const timeoutMs = flags.isGiven('command-timeout') ? flags.milliseconds('command-timeout') : undefined;
   using bar = new ProgressBar(io.stderr, 'saving');
   let version = '';
   let totalBytes: number | undefined;
   async function* blobs(): AsyncGenerator<Uint8Array, void, undefined> {
     const method = services['etcdserverpb.Maintenance'].Snapshot;
-    // A member that is asked for by itself gives what it has: without a quorum, that may be all that is left.
-    const endpoint = endpoints.length > 1 || deletingFlag ? await currentEndpoint(cluster, timeoutMs) : undefined;
+    const endpoint = allowsStale ? undefined : await currentEndpoint(context, cluster, timeoutMs);
     const connectTimeoutMs = endpoint === undefined ? undefined : flags.milliseconds('command-timeout');
     const options = { signal: io.interrupted, timeoutMs, connectTimeoutMs, endpoint };
     for await (const message of cluster.messages(method, SnapshotRequest.create(), options)) {
@@ -65,18 +75,16 @@ export async function snapshotSave(context: CommandContext): Promise<void> {
   for (const old of removed) io.stdout.write(`Removed ${old}\n`);
 }
 
-/** The first endpoint to serve a linearizable read, which shows that it has all writes acknowledged before. */
-async function currentEndpoint(cluster: Cluster, dialTimeoutMs = Number.POSITIVE_INFINITY): Promise<string> {
-  await cluster.dial(dialTimeoutMs);
-  const request = RangeRequest.create({ key: Buffer.from('health') });
-  const reads = cluster.endpoints.map((endpoint) =>
-    cluster.read(services['etcdserverpb.KV'].Range, request, { endpoint }).then(() => endpoint),
-  );
-  return Promise.any(reads).catch(({ errors: [{ message }] }) => {
-    // A learner serves no such read, and may be there just for backups.
-    if (reads.length === 1 && message.endsWith('not supported for learner')) return cluster.endpoints.join();
-    const hint = 'To save what a member has, give only its endpoint, without --keep and --make-room.';
-    throw new CtlError(exitCode.interrupted, `no member is known to be up to date: ${message}`, hint);
+/** The refusal names the flag in its message, because `etcdctl` shows no hints. */
+async function currentEndpoint(context: CommandContext, cluster: Cluster, dialTimeoutMs?: number): Promise<string> {
+  await cluster.dial(dialTimeoutMs ?? Number.POSITIVE_INFINITY);
+  return cluster.currentEndpoint().catch((error) => {
+    if (!mayBeStale(error)) throw explainError(error, context);
+    const why = error.code === 'timeout' ? 'no quorum has confirmed it in time' : serverText(error);
+    throw new CtlError(
+      exitCode.interrupted,
+      `no member is known to have all acknowledged writes (${why}). To save what one member has, add --allow-stale`,
+    );
   });
 }
 
