@@ -9,6 +9,8 @@ export type BackupErrorCode =
   | 'unreachable'
   /** the time or revision fits several recovery points */
   | 'ambiguous'
+  /** changes may be missing from the state that was asked for */
+  | 'uncertain'
   /** others change the same keys all the time */
   | 'busy'
   /** the restored data is not that of the cluster */

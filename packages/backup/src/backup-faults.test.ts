@@ -51,7 +51,7 @@ describe('whatever a target does', () => {
     expect(Math.max(...spans.map(({ toRevision }) => toRevision))).toBe(revision);
     for (const { fromRevision, toRevision } of spans) {
       const wanted = fromRevision + random.below(toRevision - fromRevision + 1);
-      expect((await restored(cluster, { revision: wanted })).revision).toBe(wanted);
+      expect((await restored(cluster, { revision: wanted, needsState: false })).revision).toBe(wanted);
     }
   });
 
@@ -129,7 +129,7 @@ it('a member that takes over after a compaction has what the one before had not 
   expect(others).toEqual([]);
   for (const [revision, hash] of hashes) {
     if (revision < (span?.fromRevision ?? 0) || revision > (span?.toRevision ?? 0)) continue;
-    expect(await restored(cluster, { revision })).toMatchObject({ revision, hash });
+    expect(await restored(cluster, { revision, needsState: false })).toMatchObject({ revision, hash });
   }
 });
 

@@ -67,7 +67,7 @@ describe('a backup', () => {
     const bases = (await cluster.target.list(`${clusterId}/`)).filter(({ name }) => name.includes('/bases/'));
     expect(bases).toHaveLength(1);
     for (const revision of [revisions[20], revisions[45], revisions[70]] as number[]) {
-      expect((await restored(cluster, { revision })).revision).toBe(revision);
+      expect((await restored(cluster, { revision, needsState: false })).revision).toBe(revision);
     }
   });
 

@@ -1,11 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
 import { reachableSpans } from './catalog/spans.ts';
-import { LoggedCluster } from './testdata/logged-cluster.ts';
+import { LoggedCluster, offeredIn } from './testdata/logged-cluster.ts';
 
 const second = 1000;
 const minute = 60 * second;
 const hour = 60 * minute;
+
+/** The content of the recovery point before a time that is refused. */
+async function offeredBefore(cluster: LoggedCluster, atMs: number) {
+  const refusal = await cluster.restore({ atMs }).catch((error) => error);
+  expect(refusal.code).toBe('uncertain');
+  return (await cluster.restore({ point: offeredIn(refusal)[0] ?? '' })).content;
+}
 
 describe('a wall clock', () => {
   it('that is set back delays nothing, and a time that it shows twice is refused with the choices', async () => {
@@ -48,7 +55,7 @@ describe('a wall clock', () => {
     },
   );
 
-  it.each([10 * second, 9 * hour])('that runs on for %i ms of a suspension gives the state before it', async (ms) => {
+  it.each([10 * second, 9 * hour])('that runs on for %i ms of a suspension offers the state before it', async (ms) => {
     const cluster = await LoggedCluster.create();
     const { clock } = cluster;
     cluster.start();
@@ -57,9 +64,9 @@ describe('a wall clock', () => {
     const [content, atMs] = [cluster.content, clock.wallMs() + ms / 2];
     clock.jumpWall(ms);
     await cluster.write(20);
-    expect((await cluster.restore({ atMs })).content).toEqual(content);
+    expect(await offeredBefore(cluster, atMs)).toEqual(content);
     await clock.advance(hour);
-    expect((await cluster.restore({ atMs })).content).toEqual(content);
+    expect(await offeredBefore(cluster, atMs)).toEqual(content);
   });
 
   it('that was behind for a while does not give later writes for the times that its correction skips', async () => {
@@ -96,7 +103,7 @@ describe('a wall clock', () => {
     await expect(cluster.restore({ atMs: downMs })).rejects.toMatchObject({ code: 'unreachable' });
   });
 
-  it('that is set back by a year still gives the state of an earlier time at which no writer ran', async () => {
+  it('that is set back by a year still offers the state before an earlier time at which no writer ran', async () => {
     const cluster = await LoggedCluster.create();
     const { clock } = cluster;
     const writer = cluster.start();
@@ -110,7 +117,7 @@ describe('a wall clock', () => {
     await cluster.write(10);
     clock.jumpWall(-365 * 24 * hour);
     await cluster.write(10);
-    expect((await cluster.restore({ atMs })).content).toEqual(content);
+    expect(await offeredBefore(cluster, atMs)).toEqual(content);
   });
 
   it('that is a year ahead for a while expires nothing, and stops no base backup', async () => {
@@ -128,7 +135,7 @@ describe('a wall clock', () => {
     const [atMs, { content }] = [clock.wallMs(), cluster];
     await cluster.write(70);
     expect(target.named('/bases/').length).toBeGreaterThanOrEqual(count + 2);
-    expect(await cluster.restore({ atMs })).toMatchObject({ content, untimed: undefined });
+    expect(await cluster.restore({ atMs })).toMatchObject({ content });
   });
 });
 
@@ -249,7 +256,7 @@ describe('a clean stop', () => {
     const flushing = writer.flush(minute);
     await clock.advance(minute);
     expect(await flushing).toBe(true);
-    expect(await cluster.restore({ atMs })).toMatchObject({ content: cluster.content, untimed: undefined });
+    expect(await cluster.restore({ atMs })).toMatchObject({ content: cluster.content });
   });
 
   it('does not wait for a target that hangs', async () => {

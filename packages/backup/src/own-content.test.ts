@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
 import { PastMoments } from './restore/past-moments.ts';
 import { DatabaseSource } from './source/database-source.ts';
-import { LoggedCluster } from './testdata/logged-cluster.ts';
+import { LoggedCluster, offeredIn } from './testdata/logged-cluster.ts';
 import { clusterId, compressionNow } from './testdata/small-cluster.ts';
 
 const second = 1000;
@@ -95,8 +95,10 @@ describe('a member whose data differs', () => {
     expect(writers[0]?.status.missingMs).toBeGreaterThan(30 * second);
     const error = await right.restore().catch((failure) => failure);
     expect(error.message).toContain('some values may be wrong');
-    const point = error.message.split(' ').at(-1);
-    expect(await right.restore({ point })).toMatchObject({ content: odd.content, isSuspect: true });
+    const { point, revision, ...suspect } = await right.restore({ allowsSuspect: true });
+    expect(suspect).toMatchObject({ content: odd.content, isSuspect: true });
+    for (const query of [{ point }, { revision }])
+      await expect(right.restore(query)).rejects.toThrow('--allow-suspect');
     const reading = { target: right.target, clusterId, clock, compression: compressionNow, requireSpace() {} };
     const points = new PastMoments({ ...reading, disk: new SimulatedDisk(), folder: '/past' });
     await expect(points.read({ point }, async () => {})).rejects.toThrow('some values may be wrong');
@@ -104,6 +106,24 @@ describe('a member whose data differs', () => {
     await clock.advance(minute);
     expect(writers[0]?.status).toMatchObject({ missingMs: 0, restarts: 1 });
     expect(await right.restore()).toMatchObject({ content: right.content, isSuspect: false });
+    const [after = ''] = offeredIn(await right.restore({ point }).catch((failure) => failure));
+    expect(await right.restore({ point: after })).toMatchObject({ content: right.content, isSuspect: false });
+  });
+
+  it('has the points before its first segment offered instead', async () => {
+    const { right, odd, state, put, clock } = await members();
+    state.leader = right;
+    put('a');
+    await clock.advance(10 * second);
+    const { content } = right;
+    state.leader = odd;
+    put('b', 'wrong');
+    put('c');
+    await clock.advance(10 * second);
+    state.suspects = ['odd'];
+    await clock.advance(10 * second);
+    const [before = ''] = offeredIn(await right.restore({ revision: 3 }).catch((failure) => failure));
+    expect(await right.restore({ point: before })).toMatchObject({ content, isSuspect: false });
   });
 
   it('is made up for by a base backup when it is removed without anybody saying why', async () => {
@@ -424,7 +444,7 @@ it('a restore says which alarms it brings back, and whether roles changed later 
   expect(await cluster.restore()).toMatchObject({ hasLaterState: false });
 });
 
-it('a time after the first base backup can be restored, although its writer stopped before the next segment', async () => {
+it('a time after the first base backup is offered its state, although its writer stopped before the next segment', async () => {
   const cluster = await LoggedCluster.create();
   const { target, clock } = cluster;
   target.onPut = (name) => (name.includes('/segments/') ? 3000 : 0);
@@ -440,5 +460,7 @@ it('a time after the first base backup can be restored, although its writer stop
   cluster.put('later', '');
   cluster.start();
   await clock.advance(20 * second);
-  expect(await cluster.restore({ atMs })).toMatchObject({ content, untimed: { fromRevision: 3, toRevision: 3 } });
+  const [before = '', after = ''] = offeredIn(await cluster.restore({ atMs }).catch((error) => error));
+  expect(await cluster.restore({ point: before })).toMatchObject({ content });
+  expect(await cluster.restore({ point: after })).toMatchObject({ revision: 3 });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Catalog, readCatalogs } from './catalog/catalog.ts';
 import { expired } from './catalog/expired.ts';
 import { EncryptionKey } from './object/encryption-key.ts';
-import { LoggedCluster } from './testdata/logged-cluster.ts';
+import { LoggedCluster, offeredIn } from './testdata/logged-cluster.ts';
 import { clusterId } from './testdata/small-cluster.ts';
 
 import type { BackupWriterOptions } from './writer/backup-writer.ts';
@@ -100,7 +100,7 @@ describe('a recovery point', () => {
     expect(await cluster.restore({ revision: 2 })).toMatchObject({ content, earlierPoints: [] });
   });
 
-  it('says so if the roles of its revision were lost in a crash', async () => {
+  it('is refused if the roles of its revision were lost in a crash', async () => {
     const cluster = await LoggedCluster.create();
     const writer = cluster.start();
     await cluster.write(20);
@@ -110,7 +110,10 @@ describe('a recovery point', () => {
     cluster.restart();
     cluster.start();
     await cluster.write(20);
-    expect(await cluster.restore({ revision: 25 })).toMatchObject({ hasExactState: false });
+    const [before = '', after = ''] = offeredIn(await cluster.restore({ revision: 25 }).catch((error) => error));
+    expect(await cluster.restore({ point: before })).toMatchObject({ revision: 16, hasExactState: true });
+    expect((await cluster.restore({ point: after })).content).toContain('authRoles/unseen');
+    expect(await cluster.restore({ revision: 25, needsState: false })).toMatchObject({ hasExactState: false });
     const later = await cluster.restore({ revision: 40 });
     expect(later.hasExactState).toBe(true);
     expect(later.content).toContain('authRoles/unseen');

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
 import { isFormat1 } from './catalog/names.ts';
 import { EncryptionKey } from './object/encryption-key.ts';
-import type { PointQuery } from './restore/find-point.ts';
+import type { PointQuery } from './restore/found-point.ts';
 import { restoreBackup } from './restore/restore-backup.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { compressionNow } from './testdata/small-cluster.ts';

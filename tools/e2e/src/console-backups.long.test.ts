@@ -78,6 +78,34 @@ describe.runIf(hasBrowser)('the backups in the console', () => {
     expect(complaints).toEqual([]);
   });
 
+  it('refuses a time after a crash, and offers the recovery points on both sides', async () => {
+    await using member = await MemberProcess.prepare();
+    member.startWith([`--initial-cluster=m1=${member.peerUrl}`, `--backup-to=file://${member.folder}/backups`]);
+    await member.ready();
+    const { endpoint } = member;
+    const stored = (sinceMs = Date.now()) =>
+      expect.poll(() => backedUpUntilMs(endpoint), patience).toBeGreaterThan(sinceMs);
+    await put(endpoint, 'key', 'old');
+    await stored();
+    await put(endpoint, 'key', 'new');
+    await member.stop('SIGKILL');
+    await sleep(4000);
+    const atMs = Date.now();
+    member.restart();
+    await member.ready();
+    await stored(Date.now() + 2000);
+    await put(endpoint, 'key', 'newest');
+
+    await using window = await openConsole(endpoint, `backups?at=${atMs}`);
+    const { page } = window;
+    await page.getByText('changes of keys may be missing').waitFor();
+    expect(await page.getByRole('button', { name: /^Recover/ }).count()).toBe(0);
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await page.getByRole('button', { name: /revision 2$/ }).waitFor();
+    await page.getByRole('button', { name: /revision 3$/ }).click();
+    await page.getByText('1 key changed since revision 3').waitFor();
+  });
+
   it('says how to switch backups on', async () => {
     await using member = await MemberProcess.single();
     await using window = await openConsole(member.endpoint, 'backups');

@@ -10,7 +10,6 @@ import {
   type Moment,
   type OpenMoment,
   openTarget,
-  timeText,
 } from '@quorate/backup';
 import { openPoint, readKeyFile, storedWithinMs } from '@quorate/backup/internal';
 import type { EtcdClient } from '@quorate/client';
@@ -62,7 +61,7 @@ export function chosenMoment(context: CommandContext, flag = 'at'): Moment {
   if (empty !== undefined) throw badArguments(`--${empty} is empty`);
   const [name, other] = given.filter((each) => each !== 'revision' || flags.number(each) > 0);
   if (other !== undefined) throw badArguments(`give either --${name} or --${other}`);
-  const cluster = chosenCluster(context);
+  const cluster = { ...chosenCluster(context), ...(flags.bool('allow-suspect') && { allowsSuspect: true }) };
   if (name === undefined) return cluster;
   if (name === 'revision') return { ...cluster, revision: flags.number(name) };
   const text = flags.string(name);
@@ -126,12 +125,12 @@ export function warnOfDamage({ stderr }: CommandContext['io'], { message }: Erro
   stderr.write(`warning: ${message}; trying without it\n`);
 }
 
-/** Says so if values may be wrong, or if a time may lack more than the last second's changes. */
+/** Says so if values may be wrong, or another cluster may be meant. */
 export function warnOfDoubts(
   { stderr }: CommandContext['io'],
-  doubts: Pick<OpenMoment, 'untimed' | 'isSuspect' | 'isUnconfirmed' | 'passedOver'>,
+  doubts: Pick<OpenMoment, 'isSuspect' | 'isUnconfirmed' | 'passedOver'>,
 ): void {
-  const { untimed, isSuspect, isUnconfirmed, passedOver = [] } = doubts;
+  const { isSuspect, isUnconfirmed, passedOver = [] } = doubts;
   for (const id of passedOver) {
     stderr.write(
       `warning: this is the state of a restored cluster. The target also has cluster ${id}, which may have writes that this one lacks. To choose it, add --cluster ${id}\n`,
@@ -143,12 +142,6 @@ export function warnOfDoubts(
       'warning: a member that stored this point was later found to differ from the others, so some values may be wrong\n',
     );
   }
-  if (untimed === undefined) return;
-  const { fromMs, toMs, fromRevision, toRevision } = untimed;
-  stderr.write(
-    `warning: this is the state of ${timeText(fromMs)}. The backups do not tell when, between then and ${timeText(toMs)}, ` +
-      `revisions ${fromRevision} to ${toRevision} were made. Choose one of them with --revision.\n`,
-  );
 }
 
 /** Repeats `open` while a time that has just passed is not stored yet. */

@@ -109,7 +109,7 @@ async function compareKeys(verification: Verification, stored: Stored) {
   const damaged = new Map<string, Error>();
   const onDamage = (error: Error, name: string) => damaged.set(name, error);
   try {
-    const point = { point: lastPointOf(catalog, window), dropsHistory: false, onDamage };
+    const point = { point: lastPointOf(catalog, window), allowsSuspect: true, dropsHistory: false, onDamage };
     return await withMoment(context, place, point, async (opened) => {
       for (const { message } of damaged.values()) {
         throw new CtlError(

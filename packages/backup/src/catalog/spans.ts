@@ -136,8 +136,12 @@ export function timeText(ms: number): string {
 
 export interface PointAtTime {
   readonly position: Position;
-  /** False if no writer read the clock around that time. */
-  readonly isObserved: boolean;
-  /** The revisions that follow, if they may be from before the time. */
-  readonly untimed: Span | undefined;
+  readonly unobserved: Unobserved | undefined;
+}
+
+/** A time between two readings of the clock. The changes up to `next` may be from before it, or after it. */
+export interface Unobserved {
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly next: Position;
 }

@@ -16,9 +16,9 @@ const bytesOf = (...numbers: number[]) =>
 
 it.each([
   ['is timed', 10_500, false, undefined],
-  ['nobody saw', 20_000, false, { fromMs: 10_000, toMs: 30_000, fromRevision: 3, toRevision: 4 }],
-  ['a damaged segment follows', 20_000, true, { fromMs: 20_000, toMs: 31_000, fromRevision: 3, toRevision: 5 }],
-])('format 1 names the revisions in doubt at a time that %s', async (_, atMs, isDamaged, untimed) => {
+  ['nobody saw', 20_000, false, /-2-20000 .*:10Z.*-4-0 .*:30Z/],
+  ['a damaged segment follows', 20_000, true, /-2-20000 .*:20Z.*-5-0 .*:31Z/],
+])('format 1 gives the state, or the points around it, at a time that %s', async (_, atMs, isDamaged, offer) => {
   const target = new FaultyTarget(new VirtualClock());
   const folder = `${clusterId}/${ms(0)}-00000000`;
   const entries = new EntryBlocks();
@@ -28,5 +28,7 @@ it.each([
   await target.put(`${folder}/copies/${revision(2)}-${ms(5000)}-00000000/000000.last`, Uint8Array.of(0));
   await target.put(segment, await encodeObject(entries.finish(), format));
   if (isDamaged) target.flip(segment);
-  expect(await findMoment(target, format, { atMs })).toMatchObject({ revision: 2, untimed });
+  const finding = findMoment(target, format, { atMs });
+  if (offer === undefined) expect(await finding).toMatchObject({ revision: 2 });
+  else await expect(finding).rejects.toThrow(offer);
 });

@@ -1,7 +1,7 @@
 import type { Catalog, Segment } from '../catalog/catalog.ts';
 import type { BaseBackup } from '../catalog/listed-bases.ts';
 import type { RestorePlan } from '../catalog/plan.ts';
-import { exactMs, type PointAtTime, reachableSpans, type Span } from '../catalog/spans.ts';
+import { exactMs, type PointAtTime, reachableSpans, type Unobserved } from '../catalog/spans.ts';
 import { decodeObject } from '../object/encoding.ts';
 import { entryKind, readEntries, readNumber } from '../object/entry.ts';
 import type { Reading } from '../object/segment.ts';
@@ -22,8 +22,8 @@ export async function format1PointAt(catalog: Catalog, reading: Reading, atMs: n
       for (const { ms, revision } of await marksIn(name, reading)) if (ms <= atMs) newest = Math.max(newest, revision);
   }
   const revision = Math.min(newest, span.toRevision);
-  const untimed = await untimedAfter(catalog, reading, revision, atMs);
-  return [{ position: { revision, step: Math.trunc(atMs) }, isObserved: untimed === undefined, untimed }];
+  const unobserved = await untimedAfter(catalog, reading, revision, atMs);
+  return [{ position: { revision, step: Math.trunc(atMs) }, unobserved }];
 }
 
 /** The changes that follow a revision, if they may be from before a time although no mark says so. */
@@ -32,18 +32,18 @@ async function untimedAfter(
   reading: Reading,
   revision: number,
   atMs: number,
-): Promise<Span | undefined> {
+): Promise<Unobserved | undefined> {
   const segment = changes.find(({ after, to }) => after <= revision && revision < to);
   if (segment === undefined) return undefined;
   // The point does not need this segment, so it must not fail because of it. But then all of it is in doubt.
   const stored = await marksIn(segment.name, reading).catch(() => undefined);
-  if (!stored) return { fromMs: atMs, toMs: segment.toMs, fromRevision: revision + 1, toRevision: segment.to };
+  if (!stored) return { fromMs: atMs, toMs: segment.toMs, next: { revision: segment.to, step: 0 } };
   const inDoubt = stored.filter(
     ({ revision: its, untimedSinceMs = atMs }) => its > revision && untimedSinceMs + exactMs < atMs,
   );
   const [fromMs, last] = [inDoubt[0]?.untimedSinceMs, inDoubt.at(-1)];
   if (fromMs === undefined || last === undefined) return undefined;
-  return { fromMs, toMs: last.ms, fromRevision: revision + 1, toRevision: last.revision };
+  return { fromMs, toMs: last.ms, next: { revision: last.revision, step: 0 } };
 }
 
 /** Finds the newest base backup that leads to a revision, and the segments after it; undefined if there is none. */

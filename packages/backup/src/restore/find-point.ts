@@ -2,10 +2,9 @@ import { assert } from '@quorate/ports';
 import { readEnd } from '../ancestry/own-timeline.ts';
 import { isSucceeded } from '../ancestry/rivals.ts';
 import { BackupError, ignoreUnreadable } from '../backup-error.ts';
-import { byCluster, type Catalog, isSuspect, newestFirst, newestKnown, readCatalogs } from '../catalog/catalog.ts';
-import { isFormat1, numberOf, shortIdOf, writerOfBase } from '../catalog/names.ts';
-import { branchOf, planPositions } from '../catalog/plan.ts';
-import type { Position } from '../catalog/position.ts';
+import { byCluster, type Catalog, newestFirst, newestKnown, readCatalogs } from '../catalog/catalog.ts';
+import { isFormat1, numberOf, shortIdOf } from '../catalog/names.ts';
+import { branchOf } from '../catalog/plan.ts';
 import { comparePositions, endOfRevision, isBefore, laterOf, parsePointId, pointId } from '../catalog/position.ts';
 import {
   areOfDifferentClusters,
@@ -13,16 +12,16 @@ import {
   lastPointOf,
   timeText,
   unreachable,
-  type Window,
   windowsOf,
 } from '../catalog/spans.ts';
-import { format1PointAt, planFormat1 } from '../format-1/find-point.ts';
+import { format1PointAt } from '../format-1/find-point.ts';
 import type { ReadFormat } from '../object/encoding.ts';
 import { type Head, readHeads } from '../object/head.ts';
 import { type Reading, SegmentReader } from '../object/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import type { FoundPoint } from './found-point.ts';
+import { between, type FoundPoint, type PointQuery } from './found-point.ts';
 import { pointsAt } from './point-at-time.ts';
+import { offerAroundGap, requireCertain } from './require-certain.ts';
 import { hostText, newestChoiceIn, otherChoicesIn, requireOneBranch, rivalTimelines } from './rivals.ts';
 
 /** How long a writer takes to store the newest changes, or that there were none, in milliseconds. */
@@ -32,25 +31,9 @@ export const storedWithinMs = 45_000;
 const listingsMax = 3;
 const emptyCatalog = { copies: [], changes: [], checks: [], unfinished: [], damaged: [], notes: [] };
 
-/** Which state to restore. Without a recovery point, a time or a revision, the newest. */
-export interface PointQuery {
-  /** The id of a recovery point, as a restore returns it. It always gives the same data. */
-  readonly point?: string;
-  /** Milliseconds since the Unix epoch. */
-  readonly atMs?: number;
-  /** Stands for the latest point in that revision. */
-  readonly revision?: number;
-  /** The cluster's id in hexadecimal. Needed if the target has this time or revision of several clusters. */
-  readonly clusterId?: string;
-  /** The cluster whose newest state is meant if the target has that of several. */
-  readonly preferredClusterId?: string | undefined;
-  /** The first 8 digits of a recovery point. Needed if several timelines have this time or revision. */
-  readonly timeline?: string;
-}
-
 /**
  * Finds what has to be read for a recovery point. Rejects with `unreachable`, and says what is there; with `ambiguous`,
- * and names the choices; or with `damaged` if the newest known write cannot be restored.
+ * and names the choices; with `damaged` if the newest known write cannot be restored; or as `requireCertain` does.
  */
 export async function findMoment(target: BackupTarget, format: ReadFormat, query: PointQuery): Promise<FoundPoint> {
   const reading = { target, format };
@@ -132,14 +115,18 @@ export async function findPointIn(
     return newest(await currentClusters(catalogs, reading, query.preferredClusterId), reading);
   })();
   const [first, second] = found;
-  if (first === undefined) throw unreachable(nameOf(query), ofCluster);
+  if (first === undefined) {
+    const { message } = unreachable(nameOf(query), ofCluster);
+    throw new BackupError('unreachable', [message, offerAroundGap(query, catalogs)].filter(Boolean).join('. '));
+  }
   // A writer that has left a timeline has the position at which it did so in both.
   if (second === undefined || writer !== undefined) {
     const namedBy = point ? 'point' : (revision ?? atMs) === undefined ? 'nothing' : 'time or revision';
     const latest = catalogs.find(({ history }) => history.clusterId === first.clusterId);
-    const isNewest = first.catalog === latest && !isBefore(first.last, newestKnown(latest).end) && !first.isSuspect;
-    assert(namedBy !== 'nothing' || isNewest, 'no silent choice: the default is the newest write, and not suspect');
+    const isNewest = first.catalog === latest && !isBefore(first.last, newestKnown(latest).end);
+    assert(namedBy !== 'nothing' || isNewest, 'no silent choice: the default is the newest write');
     await requireOneBranch(first, namedBy, reading);
+    await requireCertain(first, query, ofCluster, reading);
     const others = namedBy === 'nothing' ? byCluster(ofCluster).filter(hasBase) : [];
     const ids = others.flatMap(([newest]) => newest?.history.clusterId ?? []);
     return { ...first, passedOver: ids.filter((id) => id !== first.clusterId) };
@@ -165,26 +152,6 @@ async function describe({ catalog, first, plan }: FoundPoint, reading: Reading):
   return `${id} (cluster ${timeline.clusterId}, timeline begun ${timeText(timeline.begunMs)}, stored ${near}${host})`;
 }
 
-/** The positions from `first` to `last`, if one of the timeline's windows has them. */
-function between(
-  catalog: Catalog,
-  windows: readonly Window[],
-  first: Position,
-  last: Position,
-  writer?: string,
-): readonly FoundPoint[] {
-  const window = windows.find(({ from, to }) => !isBefore(first, from) && !isBefore(to, last));
-  const plan = isFormat1(catalog.history)
-    ? planFormat1(catalog, last.revision, last.step)
-    : window && planPositions(window, first, last, writer);
-  if (plan === undefined) return [];
-  const [from, to] = [first, last].map(({ revision, step }) => ({ revision, step })) as [Position, Position];
-  const writers = new Set([writerOfBase(plan.copy), ...plan.changes.map((segment) => segment.writer)]);
-  const isDoubted = [...writers].some((each) => isSuspect(catalog, each));
-  const found = { revision: last.revision, clusterId: catalog.history.clusterId, catalog, plan, first: from, last: to };
-  return [{ ...found, writer, isSuspect: isDoubted }];
-}
-
 function atRevision(catalog: Catalog, revision: number): readonly FoundPoint[] {
   const begin = { revision, step: 0 };
   const windows = windowsOf(catalog);
@@ -203,10 +170,11 @@ async function atTime(catalogs: readonly Catalog[], reading: Reading, atMs: numb
     const points = isFormat1(catalog.history)
       ? await format1PointAt(catalog, reading, atMs)
       : await pointsAt(windows, new SegmentReader(reading, catalog.history), atMs);
-    for (const { position, isObserved, untimed } of points) {
-      const list = isObserved ? observed : others;
+    for (const { position, unobserved } of points) {
+      const list = unobserved === undefined ? observed : others;
       const isKnown = list.some((each) => each.catalog === catalog && comparePositions(each.last, position) === 0);
-      if (!isKnown) list.push(...between(catalog, windows, position, position).map((found) => ({ ...found, untimed })));
+      if (!isKnown)
+        list.push(...between(catalog, windows, position, position).map((found) => ({ ...found, unobserved })));
     }
   }
   const found = [...observed, ...others.filter(({ catalog }) => !observed.some((each) => each.catalog === catalog))];
@@ -244,15 +212,7 @@ async function newest(catalogs: readonly Catalog[], reading: Reading): Promise<r
     currentTimelines(own).flatMap((catalog) => {
       const window = lastWindows.get(catalog);
       const { end } = newestKnown(catalog);
-      if (window !== undefined && !isBefore(window.to, end)) {
-        const found = between(catalog, [window], window.to, window.to);
-        if (!found[0]?.isSuspect || restorable.length > 1) return found;
-        throw new BackupError(
-          'damaged',
-          "the newest state was stored by a member whose data has turned out to differ from the others', so some values may be wrong. " +
-            `If the cluster runs, wait for its next base backup. Otherwise choose it with --point ${lastPointOf(catalog, window)}`,
-        );
-      }
+      if (window !== undefined && !isBefore(window.to, end)) return between(catalog, [window], window.to, window.to);
       const older = [catalog, ...own].find((each) => lastWindows.get(each) !== undefined);
       const last = older && lastWindows.get(older);
       if (older === undefined || last === undefined) return [];

@@ -39,14 +39,14 @@ export async function openPoint(options: Parameters<typeof openMoment>[0] & Read
   const point = options.point === undefined ? {} : { point: options.point.replace(/\+\d+\s*$/, '') };
   const restored = await restorePoint({ ...options, ...point, isTemporary: true });
   const { snapDirectory, revision, history: timeline, keyCount, keyBytes } = restored;
-  const { untimed, isSuspect = false, isUnconfirmed = false, passedOver = [] } = restored;
+  const { isSuspect = false, isUnconfirmed = false, passedOver = [] } = restored;
   const { disk, clock, sharing = new Sharing({ clock }) } = options;
   options.onMemory?.(2 * cacheBytes + keyCount * indexBytesPerKey + keyBytes);
   const database = await Database.open({ disk, path: `${snapDirectory}/db`, noSync: true, cacheBytes });
   // Failed writes surface when the backend is closed, and nothing depends on them.
   const backend = new Backend({ database, clock, onFailure: () => {} });
   const store = await Store.open({ backend, clock, sharing, valueCacheBytesMax: cacheBytes });
-  const doubts = { untimed, isSuspect, isUnconfirmed, passedOver };
+  const doubts = { isSuspect, isUnconfirmed, passedOver };
   const facts = { store, revision, historyId: timeline.id, clusterId: timeline.clusterId, ...doubts };
   return {
     ...facts,

@@ -10,8 +10,8 @@ import { type Compression, zstd } from '../object/compression.ts';
 import type { EncryptionKey } from '../object/encryption-key.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
-import { findPointIn, listUpToHeads, type PointQuery } from './find-point.ts';
-import type { FoundPoint } from './found-point.ts';
+import { findPointIn, listUpToHeads } from './find-point.ts';
+import type { FoundPoint, PointQuery } from './found-point.ts';
 import { type OpenMoment, openPoint } from './open-moment.ts';
 
 /** How long a reader waits for a restore before it is told how far it is, in milliseconds. */
@@ -19,8 +19,6 @@ const waitMsMax = 2000;
 /** An open recovery point is closed after this time without readers, in milliseconds. */
 const idleMsMax = 5 * 60_000;
 
-const suspectPoint =
-  'a member that stored this point was later found to differ from the others, so some values may be wrong: to read it anyway, use quoratectl backup diff or recover';
 const tooManyKeys =
   'this member has too little free memory for the keys of that time: use quoratectl backup diff or recover';
 
@@ -75,8 +73,7 @@ export class PastMoments {
   async read<Result>(wanted: PointQuery, read: (point: ReadableMoment) => Promise<Result>): Promise<Result | Opening> {
     const known = this.#openedAt(wanted.revision);
     if (known !== undefined) return this.#use(known, read);
-    const { revision, catalog, first, isSuspect } = await this.#find(wanted);
-    if (isSuspect) throw new BackupError('damaged', suspectPoint);
+    const { revision, catalog, first } = await this.#find(wanted);
     const same = this.#openedAt(revision, catalog.history.id);
     if (same !== undefined) return this.#use(same, read);
     const progress = await this.#restore({ point: pointId({ ...first, timeline: shortIdOf(catalog.history) }) });

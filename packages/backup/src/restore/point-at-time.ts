@@ -24,9 +24,9 @@ export async function pointsAt(
         // It shows when the clock is corrected to one of them.
         const isCorrection = ({ era, toMs }: Pick<TimeMark, 'era' | 'toMs'>) =>
           era > mark.era && mark.toMs - clockSkewMsMax <= toMs && toMs <= atMs;
-        const isSkipped = !point.isObserved && (window.changes.some(isCorrection) || marks.some(isCorrection));
+        const isSkipped = point.unobserved && (window.changes.some(isCorrection) || marks.some(isCorrection));
         if (isSkipped) continue;
-        const id = `${window.from.revision} ${mark.era} ${point.isObserved}`;
+        const id = `${window.from.revision} ${mark.era} ${point.unobserved === undefined}`;
         // Two members may have written at once. The one that saw more by then is nearer to the truth.
         if (isBefore(byEra.get(id)?.position ?? { revision: 0, step: 0 }, point.position)) byEra.set(id, point);
       }
@@ -46,10 +46,10 @@ function pointOf(mark: TimeMark, following: TimeMark | undefined, atMs: number):
   }
   const position = { revision: mark.revision, step: mark.step };
   if (next === undefined || atMs <= mark.toMs + exactMs || next.fromMs - mark.toMs <= timedMsMax) {
-    return { position, isObserved: true, untimed: undefined };
+    return { position, unobserved: undefined };
   }
-  const untimed = { fromMs: mark.toMs, toMs: next.fromMs, fromRevision: mark.revision + 1, toRevision: next.revision };
-  return { position, isObserved: false, untimed: next.revision > mark.revision ? untimed : undefined };
+  const { revision, step, fromMs } = next;
+  return { position, unobserved: { fromMs: mark.toMs, toMs: fromMs, next: { revision, step } } };
 }
 
 /** A writer may stop after the window's base backup, before it has stored the marks around it. */
@@ -65,5 +65,5 @@ function markOfBase(
 /** A window begins with its base backup, before any mark that follows it is stored. */
 function baseAt({ from, copies: [base] }: Window, atMs: number): PointAtTime | undefined {
   const isNear = base.atMs <= atMs && atMs <= base.atMs + exactMs;
-  return isNear ? { position: from, isObserved: true, untimed: undefined } : undefined;
+  return isNear ? { position: from, unobserved: undefined } : undefined;
 }

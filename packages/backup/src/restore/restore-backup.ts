@@ -14,13 +14,13 @@ import { windowsOf } from '../catalog/spans.ts';
 import { format1Compaction } from '../format-1/find-point.ts';
 import { type Compression, zstd } from '../object/compression.ts';
 import type { EncryptionKey } from '../object/encryption-key.ts';
-import { entryKind, readEntries, readNumber } from '../object/entry.ts';
 import { type Reading, SegmentReader, type Summary } from '../object/segment.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { fillDatabase, type RestoreProgress } from './fill-database.ts';
-import { findPointIn, listUpToHeads, type PointQuery } from './find-point.ts';
-import type { Doubts, FoundPoint } from './found-point.ts';
+import { findPointIn, listUpToHeads } from './find-point.ts';
+import type { Doubts, FoundPoint, PointQuery } from './found-point.ts';
 import { type Replayed, replay } from './replay.ts';
+import { stateChangesIn } from './require-certain.ts';
 import { rivalTimelines } from './rivals.ts';
 
 /** How often a restore begins again because segments were merged while it read them, and because of damage. */
@@ -118,7 +118,7 @@ export async function restorePoint(options: RestoreBackupOptions & ReadingOption
   const reading = { target, format: { compression, key, allowsUnencrypted } };
   const damaged = new Map<string, BackupError>();
   const needed = options.point === undefined ? undefined : parsePointId(options.point);
-  let query: PointQuery = options;
+  let query: PointQuery = { needsState: !options.isTemporary, ...options };
   for (let attempt = 1; ; ) {
     try {
       // Only a raised revision depends on other clusters.
@@ -230,7 +230,6 @@ async function restoreFound(
     })),
     newest: newestWrite(catalogs.find((each) => each.history.clusterId === timeline.clusterId) ?? catalog),
     originalClusterId: timeline.clusterId,
-    untimed: wanted.untimed,
     passedOver: wanted.passedOver ?? [],
   };
 }
@@ -271,9 +270,9 @@ async function isRevisionAmbiguous(
   { catalog, revision, writer }: FoundPoint,
   catalogs: readonly Catalog[],
   reading: Reading,
-  { clusterId }: RestoreBackupOptions,
+  { clusterId, allowsSuspect = false }: RestoreBackupOptions,
 ): Promise<boolean> {
-  const query = clusterId === undefined ? { revision } : { revision, clusterId };
+  const query = { revision, allowsSuspect, needsState: true, ...(clusterId !== undefined && { clusterId }) };
   const found = await findPointIn(catalogs, reading, query).catch(() => undefined);
   return writer !== undefined || found?.catalog !== catalog;
 }
@@ -283,12 +282,7 @@ async function hasLaterState({ catalog, last }: FoundPoint, reader: SegmentReade
   if (isFormat1(catalog.history) || newestKnown(catalog).end.revision > last.revision) return false;
   try {
     for (const segment of catalog.changes.filter(({ start, end }) => isBefore(laterOf(start, last), end))) {
-      for await (const block of (await reader.open(segment)).blocks) {
-        for (const { kind, key } of readEntries(block)) {
-          if (kind !== entryKind.position) continue;
-          if (isBefore(last, { revision: readNumber(key, 0), step: readNumber(key, 8) })) return true;
-        }
-      }
+      for await (const position of stateChangesIn(reader, segment)) if (isBefore(last, position)) return true;
     }
     return catalog.damaged.some(({ end }) => isBefore(last, end));
   } catch {
@@ -321,7 +315,7 @@ function withFollowing(
   found: FoundPoint,
   catalogs: readonly Catalog[],
   reading: Reading,
-  { atMs, spanMs = 0 }: RestoreBackupOptions,
+  { atMs, spanMs = 0, allowsSuspect = false }: RestoreBackupOptions,
 ): Promise<FoundPoint> {
   const { catalog, plan, revision } = found;
   const untilMs = (atMs ?? plan.changes.at(-1)?.toMs ?? plan.copy.atMs) + spanMs;
@@ -330,5 +324,5 @@ function withFollowing(
   const timeline = found.writer ?? shortIdOf(catalog.history);
   if (end === undefined || end.revision <= revision) return Promise.resolve(found);
   const fromSameBase = catalogs.map((each) => (each === catalog ? { ...catalog, copies: [plan.copy] } : each));
-  return findPointIn(fromSameBase, reading, { point: pointId({ ...end, timeline }) });
+  return findPointIn(fromSameBase, reading, { point: pointId({ ...end, timeline }), allowsSuspect });
 }

@@ -130,6 +130,11 @@ export class LoggedCluster implements AppliedLog {
   }
 }
 
+/** The recovery points that a refusal offers. */
+export function offeredIn({ message }: Error): string[] {
+  return [...message.matchAll(/--point (\S+)/g)].map(([, point = '']) => point);
+}
+
 async function settled<Result>(clock: VirtualClock, work: Promise<Result>): Promise<Result> {
   await clock.runTurns();
   return work;

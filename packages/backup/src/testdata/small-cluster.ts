@@ -6,7 +6,7 @@ import { CompactionRequest, DeleteRangeRequest, PutRequest } from '@quorate/prot
 import { Sharing } from '@quorate/sharing';
 import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import type { EncryptionKey } from '../object/encryption-key.ts';
-import type { PointQuery } from '../restore/find-point.ts';
+import type { PointQuery } from '../restore/found-point.ts';
 import { restoreBackup } from '../restore/restore-backup.ts';
 import { DatabaseSource } from '../source/database-source.ts';
 import { FolderTarget } from '../target/folder-target.ts';

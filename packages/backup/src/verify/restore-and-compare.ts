@@ -68,6 +68,8 @@ export async function restoreAndCompare(
       dataDirectory: folder,
       isTemporary: true,
       isOutline: true,
+      // The comparison shows whether it is wrong.
+      allowsSuspect: true,
       sharing: store.sharing,
       onDamage: (error, name) => damaged.set(name, error),
       onProgress: () => {

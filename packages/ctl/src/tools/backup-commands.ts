@@ -20,6 +20,7 @@ const pointFlags = [
   stringFlag('at', '', 'The time, such as 2027-01-05T14:02 or "5 minutes ago"; the newest state by default'),
   uintFlag('revision', 0, 'The revision, instead of a time'),
   stringFlag('point', '', 'The id of a recovery point, as restore and list print it'),
+  boolFlag('allow-suspect', 'Also read what a member has stored whose data turned out to be wrong'),
 ];
 const keyFlags = [
   stringFlag('prefix', '', 'Only keys that begin with this; all keys if it is empty'),

@@ -44,6 +44,8 @@ export interface Checked extends RestoredContent {
   readonly index: number;
   /** False if it may have a wrong value, and says so or cannot know yet. */
   readonly isSound: boolean;
+  /** Set if the request was refused, and this is the point before it: the revision of the point after it. */
+  readonly offeredUpTo?: number;
 }
 
 const listings = new WeakMap<World, { readonly version: number; readonly all: Promise<readonly Promised[]> }>();
@@ -125,7 +127,7 @@ export class RestoreCheck {
   async otherMember(first: Checked): Promise<RestoredContent> {
     const { target, format } = this.#world;
     const point = `${first.point}+${first.raise}`;
-    const other = await restoreContent({ ...format, target, point, name: 'default' });
+    const other = await restoreContent({ ...format, target, point, allowsSuspect: true, name: 'default' });
     if (other.digest === first.digest) return other;
     const difference = differenceOf([...first.keys, ...first.state], [...other.keys, ...other.state]);
     const compactions = `is compacted to ${other.compactRevision}, the first to ${first.compactRevision}`;
@@ -145,6 +147,11 @@ export class RestoreCheck {
     });
     const found = await this.#restore(moment, having.length > 1);
     if (found === undefined) return undefined;
+    if (found.offeredUpTo !== undefined) {
+      const isAround = found.revision < revision && revision < found.offeredUpTo;
+      if (isAround && found.model.isInDoubt(found.index, found.index + 1)) return found;
+      throw new Violation('only what may lack changes is refused', `revision ${revision} is offered ${found.point}`);
+    }
     const isHidden = model.isInDoubt(first, last) || this.#world.target.flipped.size > 0;
     if (found.revision !== revision || (!isHidden && having.length > 1)) {
       throw new Violation('an ambiguous revision is refused', `revision ${revision} gave ${found.point}`);
@@ -181,24 +188,23 @@ export class RestoreCheck {
     const mayBeAmbiguous = trueTimes.length > 1 || (!moment.timeline && all.some(isRival));
     const found = await this.#restore(moment, mayBeAmbiguous, seemsSkipped);
     if (found === undefined) return undefined;
-    const { model, untimed } = found;
+    const { model, offeredUpTo } = found;
     const isRight = (trueMs: number): boolean => {
       const [least, most] = [model.indexAt(trueMs - exactMs), model.indexAt(trueMs + 1)];
       const isUnseen = calendar.wasCalm(trueMs, trueMs) || model.isInDoubt(found.index, most);
       if (found.index > most) return false;
       const { revision } = model.at(least);
-      if (untimed !== undefined) {
-        return (isUnseen || calendar.hasStepped(trueMs - exactMs, trueMs + exactMs)) && revision <= untimed.toRevision;
+      if (offeredUpTo !== undefined) {
+        return (isUnseen || calendar.hasStepped(trueMs - exactMs, trueMs + exactMs)) && revision <= offeredUpTo;
       }
-      // Only revisions are announced as untimed.
       const isLeftOut = model.entries.slice(found.index + 1, least + 1).some(({ changesState }) => changesState);
-      return revision <= found.revision && (isUnseen || !isLeftOut);
+      return revision <= found.revision && !isLeftOut;
     };
-    if (untimed !== undefined) this.#world.count('untimed');
+    if (offeredUpTo !== undefined) this.#world.count('refused times');
     // A segment that cannot be read takes its times with it.
     if (trueTimes.some(isRight) || target.flipped.size > 0) return found;
     const wanted = trueTimes.map((trueMs) => `entry ${model.indexAt(trueMs)} at ${trueMs}`).join(' or ');
-    const detail = `${JSON.stringify(moment)} gave ${found.point}, untimed ${JSON.stringify(untimed)}, not ${wanted}`;
+    const detail = `${JSON.stringify(moment)} gave ${found.point}, offered up to ${offeredUpTo}, not ${wanted}`;
     throw new Violation('a time gives the state of that time', detail);
   }
 
@@ -235,7 +241,23 @@ export class RestoreCheck {
     const hasHead = target.isAnnounced(head);
     const listed = green && history && hasHead ? target.duringMerge(history.id) : target;
     if (listed !== target) world.count('restores during a merge');
-    const content = await restoreContent({ ...format, ...moment, ...bump, target: listed, onDamage }).catch((error) => {
+    const common = { ...format, ...bump, target: listed, onDamage };
+    let offer: Pick<Checked, 'offeredUpTo'> = {};
+    // An operator who names a state takes the way on that its refusal names.
+    const asOperator = async (asked: Moment): Promise<RestoredContent> => {
+      const content = await restoreContent({ ...common, ...asked }).catch((error) => {
+        if (!(error instanceof BackupError) || Object.keys(moment).length === 0) throw error;
+        if (error.message.endsWith('--allow-suspect')) return { ...asked, allowsSuspect: true };
+        const [, point, revision] = /before it with --point (\S+).* \(revision (\d+)/.exec(error.message) ?? [];
+        if (error.code !== 'uncertain' || point === undefined) throw error;
+        offer = { offeredUpTo: Number(revision) };
+        return { point };
+      });
+      if (!('digest' in content)) return asOperator(content);
+      if (content.isSuspect && !asked.allowsSuspect) throw new Violation('suspect points are refused', what);
+      return content;
+    };
+    const content = await asOperator(moment).catch((error) => {
       if (!(error instanceof BackupError)) throw error;
       const excuses: Partial<Record<string, boolean>> = {
         ambiguous:
@@ -264,7 +286,7 @@ export class RestoreCheck {
     const { model } = own.find(({ window }) => !isBefore(window.to, position)) ?? (own.at(-1) as Promised);
     const isUnmarked = [...unmarked].some((name) => name.includes(content.history.id));
     const isSound = !isUnmarked && !((content.isSuspect || content.isUnconfirmed) && tainted.has(content.history.id));
-    const found = { ...content, model, isSound, index: model.indexOf(position) };
+    const found = { ...content, ...offer, model, isSound, index: model.indexOf(position) };
     this.#compare(found, found.index, what);
     this.#checkRaise(found);
     if (!hasReadFlipped && this.#random.oneIn(3)) await this.otherMember(found);

@@ -64,6 +64,13 @@ export const backupMutants: readonly Mutant[] = [
     wrongState,
   ),
   mutant(
+    'backup-guesses-a-time',
+    'a time at which no writer ran gives the last state before it',
+    ['restore/require-certain', 'if (unobserved !== undefined) {', 'if (false) {'],
+    days,
+    'a time gives the state of that time',
+  ),
+  mutant(
     'backup-gauge-trusts-shipping',
     'the gauge is green while no base backup leads to the stored changes',
     ['writer/backup-writer', 'if (audit?.isCovered) {', 'if (audit) {'],

@@ -179,7 +179,13 @@ function PastKeys({ status: { spans } }: { readonly status: BackupStatus }) {
             />
           )}
           {rights !== undefined && rights.readable?.length !== 0 && (
-            <KeysAtMoment key={`${atMs} ${find} ${all}`} atMs={atMs} range={rangeFor(find)} onlyChanges={onlyChanges} />
+            <KeysAtMoment
+              key={`${atMs} ${find} ${all}`}
+              atMs={atMs}
+              range={rangeFor(find)}
+              onlyChanges={onlyChanges}
+              onChoose={(chosen) => show({ ...view, atMs: chosen })}
+            />
           )}
         </>
       )}

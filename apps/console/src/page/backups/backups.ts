@@ -90,6 +90,16 @@ async function ask<Answer>(
   }
 }
 
+/** Why a member refuses a time, and the recovery points around it; `undefined` for an error that names none. */
+export function refusalIn({ message }: Error) {
+  const [problem = '', offer = ''] = message.split('. Choose a recovery point: ');
+  const nearest = [...offer.matchAll(/\(revision (\d+), (\S+Z)\)/g)].map(([, revision, time = '']) => ({
+    revision: Number(revision),
+    atMs: Date.parse(time),
+  }));
+  return nearest.length === 0 ? undefined : { problem, nearest };
+}
+
 /** A key at a moment, compared with the present if `kind` is set. */
 export interface PastKey {
   readonly key: Bytes;

@@ -4,20 +4,22 @@ import { formatBytes, formatCount, plural } from '../parts/format.ts';
 import { Empty, Loading, Problem } from '../parts/parts.tsx';
 import { mayWrite } from '../users/own-rights.ts';
 import { type KeyRange, searchFor } from '../users/readable-ranges.ts';
-import { type EntryPage, listChanges, listKeys, type Moment, opening } from './backups.ts';
+import { type EntryPage, listChanges, listKeys, type Moment, opening, refusalIn } from './backups.ts';
 import { EntryList } from './entry-list.tsx';
 import { morePages } from './more-pages.ts';
 import { RecoverDialog } from './recover-dialog.tsx';
+import { formatMoment } from './time-line.tsx';
 
 interface KeysAtMomentProps {
   readonly atMs: number;
   readonly range: KeyRange;
   /** Whether to list only the keys that are different today. */
   readonly onlyChanges: boolean;
+  readonly onChoose: (atMs: number) => void;
 }
 
 /** Lists the keys of a moment, and recovers those that the user picks. */
-export function KeysAtMoment({ atMs, range, onlyChanges }: KeysAtMomentProps) {
+export function KeysAtMoment({ atMs, range, onlyChanges, onChoose }: KeysAtMomentProps) {
   const list = onlyChanges ? listChanges : listKeys;
   const [pages, setPages] = useState<readonly EntryPage[]>([]);
   const [isLoading, setLoading] = useState(true);
@@ -54,6 +56,7 @@ export function KeysAtMoment({ atMs, range, onlyChanges }: KeysAtMomentProps) {
   const isPart = isLoading || pages.at(-1)?.next !== undefined;
   const keys = picked.size > 0 ? [...picked.values()].map((key) => ({ key })) : [range];
   const hasChangedKeys = entries.some(({ kind }) => kind === 'changed');
+  const refusal = error && refusalIn(error);
   const done = (text: string) => {
     setResult(text);
     setPicked(new Map());
@@ -91,7 +94,17 @@ export function KeysAtMoment({ atMs, range, onlyChanges }: KeysAtMomentProps) {
           <EntryList moment={moment} entries={entries} picked={picked} onPick={setPicked} />
         </>
       )}
-      {error && <Problem error={error} onRetry={() => load(pages)} />}
+      {error && !refusal && <Problem error={error} onRetry={() => load(pages)} />}
+      {refusal && (
+        <div class="finding warning" role="alert">
+          <span>This time cannot be restored: {refusal.problem}. The nearest recovery points are</span>
+          {refusal.nearest.map((each) => (
+            <button key={each.atMs} type="button" onClick={() => onChoose(each.atMs)}>
+              {formatMoment(each.atMs)}, revision {formatCount(each.revision)}
+            </button>
+          ))}
+        </div>
+      )}
       {isLoading && <Opening />}
       {isPart && !isLoading && !error && (
         <p>

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
-import type { PointQuery } from '../../restore/find-point.ts';
+import type { PointQuery } from '../../restore/found-point.ts';
 import { contentOf, keyFile, type StoredBackup } from './stored-backup.ts';
 
 // Records twelve minutes of a member's backups for `stored-formats.test.ts`, once plain and once encrypted. The member,

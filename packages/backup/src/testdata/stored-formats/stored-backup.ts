@@ -1,6 +1,6 @@
 import type { Database } from '@quorate/bbolt';
 import { isTombstoneKey, KeyValue, mainOf } from '@quorate/protocol';
-import type { PointQuery } from '../../restore/find-point.ts';
+import type { PointQuery } from '../../restore/found-point.ts';
 
 /** The key file of the encrypted recording. */
 export const keyFile: Uint8Array = Buffer.from('2a'.repeat(32));
