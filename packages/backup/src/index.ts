@@ -14,6 +14,7 @@ export { FolderTarget } from './target/folder-target.ts';
 export { openTarget, type TargetOpeners } from './target/open-target.ts';
 export type { BackupStatus } from './writer/backup-status.ts';
 export { BackupWriter, type BackupWriterOptions } from './writer/backup-writer.ts';
+export type { AskOthers, TargetReport } from './writer/target-sharing.ts';
 
 // What a target contains.
 

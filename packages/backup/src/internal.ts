@@ -1,7 +1,7 @@
 // For the server and the command line. Nothing here is covered by the promise of compatibility.
 
 export { verifyOneBranch } from './ancestry/other-branches.ts';
-export { isSuspect, newestKnown, sizeOf } from './catalog/catalog.ts';
+export { isSuspect, newestKnown, sizeOf, unsharedWith } from './catalog/catalog.ts';
 export { removeTimeline } from './catalog/expired.ts';
 export { chosenNoteName, isFormat1, shortIdOf, writerOfBase } from './catalog/names.ts';
 export { reportDamage, requestBase, requestDefault } from './catalog/notes.ts';

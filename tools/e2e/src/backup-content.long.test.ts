@@ -170,3 +170,33 @@ it.concurrent(
   },
   testMsMax,
 );
+
+it.concurrent(
+  'a folder that the members do not share is reported, and is not taken for the newest state after its leader died',
+  async () => {
+    const targets = [1, 2, 3].map((number) => join(folder, `unshared-${number}`));
+    await using cluster = await Cluster.start(targets.map((target) => ({ flags: [`--backup-to=${target}`] })));
+    const [first, second] = cluster.members as [MemberProcess, MemberProcess];
+    const restore = (...flags: string[]) =>
+      ctl('backup', 'restore', `--from=${targets[0]}`, `--data-dir=${join(first.folder, 'restored')}`, ...flags);
+    await lead(first, cluster);
+    await at(first, 'put', 'k', 'old');
+    await until(() => ctl('backup', 'list', `--from=${targets[0]}`), /does not see this target/);
+    await until(() => ctl('backup', 'list', `--from=${targets[0]}`), /, [12], 2, /);
+    expect(await at(second, 'doctor')).toContain('do not share one backup target');
+    await first.stop('SIGKILL');
+    await until(() => at(second, 'put', 'k', 'new'), 'OK');
+    const refusal = await restore();
+    expect(refusal).toContain('later changes may be missing');
+    expect(await restore(`--point=${/--point (\S+)/.exec(refusal)?.[1]}`)).toContain('Restored revision 2');
+
+    // The way out: all members get the same folder.
+    const flags = [`--backup-to=${targets[1]}`];
+    first.restart('quorate', flags);
+    await first.ready();
+    await cluster.members[2]?.bounce('SIGTERM', 'quorate', flags);
+    await until(() => diff(targets[1] as string, second), /^$/);
+    await vi.waitFor(async () => expect(await at(second, 'doctor')).not.toContain('do not share'), patience);
+  },
+  testMsMax,
+);

@@ -9,6 +9,7 @@ import {
   shortIdOf,
   sizeOf,
   spansOf,
+  unsharedWith,
   windowsOf,
 } from '@quorate/backup/internal';
 import { type CommandContext, print } from '@quorate/ctl/extend';
@@ -103,6 +104,8 @@ function warningsOf(catalog: ListedCatalog): readonly string[] {
     catalog.damaged.length > 0 ? [`timeline ${timeline} has ${catalog.damaged.length} damaged objects`] : [];
   if (isSuspect(catalog))
     warnings.push(`timeline ${timeline} is suspect: a member whose data differed has written to it`);
+  for (const id of unsharedWith(catalog))
+    warnings.push(`timeline ${timeline} may go on elsewhere: member ${id} does not see this target`);
   if (last?.copies.at(-1)?.isUnconfirmed) warnings.push(`timeline ${timeline} ends with ${unconfirmedBase}`);
   if (last !== undefined && !isBefore(last.to, end)) return warnings;
   return [...warnings, `timeline ${timeline} has changes up to revision ${end.revision} that no base backup leads to`];

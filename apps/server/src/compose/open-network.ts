@@ -162,6 +162,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
           ...peerRequests(member, version, failpoints),
           ...databaseRequests(config, member),
           gateway: () => ownGateway(config, tls.clientListener),
+          ...(backups && { backupTarget: (probe) => backups.report(probe) }),
           milestones: () => JSON.stringify(backups?.milestones ?? {}),
           replace: (lost, request) => answerReplaceRequest(member, config.autoReplace === true, lost, request),
         },

@@ -43,6 +43,11 @@ export function backupMetrics(backups: MemberBackups): MetricGroup {
         'Timelines in the target of other clusters, such as a clone or a predecessor. With any, a restore must choose.',
         () => backups.status.rivalTimelines,
       ),
+      gauge(
+        'quorate_backup_unshared_members',
+        "Members that do not see this member's backup target. With any, a restore must choose.",
+        () => backups.status.unsharedMembers.length,
+      ),
       counter(
         'quorate_backup_evictions_total',
         'Times that backups were removed early because of --backup-size-limit.',

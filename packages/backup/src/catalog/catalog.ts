@@ -12,8 +12,10 @@ import {
   type SegmentFacts,
   suspectNoteName,
   type Timeline,
+  type TimelineFolder,
   tagDigits,
   unconfirmedNoteName,
+  unsharedNoteName,
   writerOfBase,
 } from './names.ts';
 import { comparePositions, isBefore, laterOf, type Position } from './position.ts';
@@ -56,7 +58,7 @@ export interface Catalog {
   readonly unfinished: readonly UnusableObject[];
   /** Segments and whole base backups that have the wrong size, lack a part, or are known to be unreadable. */
   readonly damaged: readonly UnusableObject[];
-  /** The names of notes about damage, suspect members and unconfirmed base backups, and of requests. */
+  /** The names of notes about damage, members and unconfirmed base backups, and of requests. */
   readonly notes: readonly string[];
   /** In an outline, the segments that `changes` leaves out. */
   readonly folded?: readonly FoldedSegments[];
@@ -172,6 +174,12 @@ export function writersOf({ copies, changes, folded = [] }: Catalog): ReadonlySe
 /** Whether a writer's member has turned out to differ from the others. Without a writer, whether any has. */
 export function isSuspect({ history, notes }: Pick<Catalog, 'history' | 'notes'>, writer = ''): boolean {
   return notes.some((name) => name.startsWith(suspectNoteName(history, writer.slice(0, tagDigits))));
+}
+
+/** The ids of the members that do not see this target, and continue the backups elsewhere when they lead. */
+export function unsharedWith({ history, notes }: { history: TimelineFolder; notes: readonly string[] }): string[] {
+  const prefix = unsharedNoteName(history);
+  return notes.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
 }
 
 /** Whether only recovery points before a base backup need an object. */

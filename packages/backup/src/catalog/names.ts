@@ -16,12 +16,14 @@ import type { Position } from './position.ts';
  *   notes/default-RANDOM               asks the writer for a new timeline without rivals
  *   notes/chosen-RANDOM                says that the timeline which ends with RANDOM was begun for that request
  *   notes/suspect-TAG                  says that the member whose WRITER begins with TAG had other data than the rest
+ *   notes/unshared-MEMBER              says that the member with this id does not see the target
  *   notes/unconfirmed-RUN_MSWRITER     says that no majority has confirmed the keys of that base backup, or with a
  *                                      REVISION at the end, only those from that revision on
  * CLUSTER.heads/NUMBER-BEGUN_MS-RANDOM names the newest segment of a timeline
+ * CLUSTER.probe-MEMBER-WRITER-COUNT    is there while that member asks the others whether they see it
  * ```
  *
- * Format 2 is the same without heads and the last four kinds of notes. Format 1 is only read:
+ * Format 2 is the same without heads, probes and the last five kinds of notes. Format 1 is only read:
  *
  * ```text
  * CLUSTER/BEGUN_MS-WRITER/
@@ -39,7 +41,7 @@ const namePattern = /^([\da-f]{16})\/((?:(\d{6})-)?(\d{13})-[\da-f]{8})\/([a-z]+
 const segmentPattern = /^(\d+(?:-\d+){11})-(exact|gap|polled)-([\da-f]{8})$/;
 const basePattern = /^((\d+(?:-\d+){5})-[\da-f]{8})\/(\d{6})-(\d+)-(\d+)(\.last)?$/;
 const checkPattern = /^(\d{19})-(\d{13})$/;
-const notePattern = /^(damaged|base|default|chosen|suspect|unconfirmed)-[\da-f]+$/;
+const notePattern = /^(damaged|base|default|chosen|suspect|unshared|unconfirmed)-[\da-f]+$/;
 const format1SegmentPattern = /^(\d{19}-\d{19}-\d{13}-\d{13})-([\da-f]{8})$/;
 const format1BasePattern = /^((\d{19}-\d{13})-[\da-f]{8})\/(\d{6})(\.last)?$/;
 
@@ -55,6 +57,8 @@ export interface Timeline {
   readonly id: string;
   readonly begunMs: number;
 }
+
+export type TimelineFolder = Pick<Timeline, 'clusterId' | 'id'>;
 
 /** Changes in consecutive revisions. */
 export interface ChangesRange {
@@ -163,7 +167,7 @@ export function checkName(timeline: Timeline, revision: number, atMs: number): s
   return `${folderOf(timeline)}/verified/${digits(revision, revisionDigits)}-${digits(atMs, timeDigits)}`;
 }
 
-export function notesPrefix(timeline: Timeline): string {
+export function notesPrefix(timeline: TimelineFolder): string {
   return `${folderOf(timeline)}/notes/`;
 }
 
@@ -184,6 +188,15 @@ export function suspectNoteName(timeline: Timeline, tag = ''): string {
   return `${notesPrefix(timeline)}suspect-${tag}`;
 }
 
+/** Without a member, the prefix of all such notes. */
+export function unsharedNoteName(timeline: TimelineFolder, memberId = ''): string {
+  return `${notesPrefix(timeline)}unshared-${memberId}`;
+}
+
+export function probePrefix(clusterId: string): string {
+  return `${clusterId}.probe-`;
+}
+
 /** Such names sort by their time. */
 export function unconfirmedNoteName(timeline: Timeline, runMs: number, writer = ''): string {
   return `${notesPrefix(timeline)}unconfirmed-${digits(runMs, timeDigits)}${writer}`;
@@ -202,7 +215,7 @@ export function headsPrefix(clusterId: string): string {
   return `${clusterId}.heads/`;
 }
 
-export function headName({ clusterId, id }: Timeline): string {
+export function headName({ clusterId, id }: TimelineFolder): string {
   return `${headsPrefix(clusterId)}${id}`;
 }
 
@@ -280,7 +293,7 @@ function numbersIn(text: string): number[] {
   return numbers;
 }
 
-export function folderOf({ clusterId, id }: Timeline): string {
+export function folderOf({ clusterId, id }: TimelineFolder): string {
   return `${clusterId}/${id}`;
 }
 

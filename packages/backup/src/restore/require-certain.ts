@@ -1,7 +1,7 @@
 // The one rule for states that may lack changes or have wrong values. Every reader gets its point through it.
 
 import { BackupError } from '../backup-error.ts';
-import type { Catalog, Segment } from '../catalog/catalog.ts';
+import { type Catalog, newestKnown, type Segment, unsharedWith } from '../catalog/catalog.ts';
 import { shortIdOf } from '../catalog/names.ts';
 import { comparePositions, isBefore, type Position, pointId } from '../catalog/position.ts';
 import { timeText, type Unobserved, windowsOf } from '../catalog/spans.ts';
@@ -44,10 +44,16 @@ export async function requireCertain(
     if (lacksKeys || (query.needsState && (await mayChangeState(found, unobserved, reading)))) {
       const what = lacksKeys ? 'keys' : 'users, roles or leases';
       const problem = `changes of ${what} may be missing, because the backups do not tell when those between ${timeText(fromMs)} and ${timeText(toMs)} were made`;
-      throw refusal(problem, { position: last, atMs: fromMs }, { position: next, atMs: toMs });
+      const { message } = refusal(problem, { position: last, atMs: fromMs }, { position: next, atMs: toMs });
+      const more = next.revision > last.revision + 1 ? ' --revision chooses one in between.' : '';
+      throw new BackupError('uncertain', message + more);
     }
   }
-  if (query.needsState && (query.atMs ?? query.revision) !== undefined) {
+  if ((query.atMs ?? query.revision) === undefined) {
+    const members = unsharedWith(catalog).join(' or ');
+    const problem = `later changes may be missing, because not all members share ${reading.target.url}. If member ${members} has led since, they are in its own target: compare what quoratectl backup list --from shows on each machine`;
+    if (members !== '') throw refusal(problem, { position: last, atMs: newestKnown(catalog).atMs });
+  } else if (query.needsState) {
     const gap = await stateGapIn(found, reading, found.first, last);
     const problem = 'changes of users, roles or leases may be missing, because no writer saw them at that point';
     if (gap !== undefined) throw refusal(problem, { position: gap.start }, { position: gap.end });

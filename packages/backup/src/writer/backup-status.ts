@@ -9,7 +9,7 @@ export interface BackupStatus {
   readonly copiedMs: number | undefined;
   /**
    * The age of the oldest change that cannot be restored, by the monotonic clock. A follower notices it after minutes.
-   * It also counts while there are `rivalTimelines`.
+   * It also counts while there are `rivalTimelines` or `unsharedMembers`.
    */
   readonly missingMs?: number;
   /** The same as a time; undefined if there is no such change. */
@@ -27,6 +27,8 @@ export interface BackupStatus {
   readonly abandonedBytes?: number;
   /** The timelines of clones, and of predecessors that have written on, as last listed. A restore must then choose. */
   readonly rivalTimelines?: number;
+  /** The ids of the members that do not see this one's target. A restore must then choose. */
+  readonly unsharedMembers?: readonly string[];
   /** How often backups were removed early because of `sizeBytesMax`. */
   readonly evictions?: number;
   /** Why the last attempt failed; undefined if it succeeded. */

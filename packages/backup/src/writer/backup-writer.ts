@@ -20,6 +20,7 @@ import { RivalWatch } from './rival-watch.ts';
 import { SavedPoint } from './saved-point.ts';
 import type { Shipping } from './shipping.ts';
 import { OutvotedError, Suspects } from './suspects.ts';
+import { type AskOthers, type TargetReport, TargetSharing } from './target-sharing.ts';
 import { TimeMarks } from './time-marks.ts';
 import type { WriterContext } from './writer-context.ts';
 import { type MemoryOptions, WriterMemory } from './writer-memory.ts';
@@ -64,6 +65,8 @@ export interface BackupWriterOptions {
    * emptied bucket is reported. A second file beside it keeps across a restart for how long changes have waited.
    */
   readonly memory?: MemoryOptions;
+  /** Calls `report` at the other members. With it, the target gets a note about those that do not share it. */
+  readonly askOthers?: AskOthers;
 }
 
 /**
@@ -80,6 +83,7 @@ export class BackupWriter {
   readonly #saved: SavedPoint;
   readonly #suspects: Suspects;
   readonly #rivals: RivalWatch;
+  readonly #sharing: TargetSharing;
   readonly #limits: { readonly keepMs: number; readonly sizeBytesMax: number };
   readonly #jobs: Readonly<Record<'ship' | 'base' | 'confirm' | 'audit' | 'expiry' | 'suspects', Job>>;
   #ticks: Periodic | undefined;
@@ -113,6 +117,7 @@ export class BackupWriter {
     this.#saved = new SavedPoint(this.#context);
     this.#suspects = new Suspects(this.#context);
     this.#rivals = new RivalWatch(this.#context);
+    this.#sharing = new TargetSharing(this.#context, options.askOthers);
     this.#limits = { keepMs, sizeBytesMax };
     this.#bases = new BaseBackups(this.#context, { everyMs, ...this.#limits });
     const job = (name: string, pauseMsMin: number, pauseMsMax: number) =>
@@ -130,8 +135,8 @@ export class BackupWriter {
   get status(): Required<BackupStatus> {
     const { shipping, coverage } = this.#audit ?? {};
     const jobs = Object.values(this.#jobs);
-    const [unsavedMs, rivalMs] = [this.#missingMs(), this.#rivals.ageMs];
-    const missingMs = rivalMs === undefined ? unsavedMs : Math.max(unsavedMs ?? 0, rivalMs);
+    const ages = [this.#missingMs(), this.#rivals.ageMs, this.#sharing.ageMs].filter((ms) => ms !== undefined);
+    const missingMs = ages.length === 0 ? undefined : Math.max(...ages);
     const mark = coverage?.isComplete ? shipping?.tail.mark : undefined;
     return {
       isWriting: shipping !== undefined,
@@ -146,6 +151,7 @@ export class BackupWriter {
       endedBytes: shipping === undefined ? 0 : this.#endedBytes,
       abandonedBytes: this.#rivals.abandonedBytes,
       rivalTimelines: this.#rivals.count,
+      unsharedMembers: this.#sharing.unshared,
       evictions: this.#evictions,
       problem: jobs.find(({ problem }) => problem !== undefined)?.problem,
     };
@@ -159,6 +165,11 @@ export class BackupWriter {
   /** What this member remembers of its cluster's log. */
   get milestones(): Milestones {
     return knownMilestones(this.#context);
+  }
+
+  /** Tells another member whether this one sees its target. */
+  report(probe: string): Promise<TargetReport> {
+    return this.#sharing.report(probe);
   }
 
   start(): void {
@@ -235,6 +246,7 @@ export class BackupWriter {
     this.#pollSuspects();
     this.#saved.tick();
     const [jobs, audit, nowMs] = [this.#jobs, this.#audit, clock.monotonicMs()];
+    this.#sharing.tick(audit?.isCovered === true && this.#options.isResponsible());
     if (jobs.suspects.isReady && this.#suspects.pending.length > 0)
       void jobs.suspects.run(() => this.#suspects.store());
     // Sources keep the last record that is stored. It shows the next writer that its data continues the timeline.

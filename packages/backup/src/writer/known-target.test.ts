@@ -79,10 +79,7 @@ it('a member whose folder is not the one of the leader says so', async () => {
   for (const writer of followers) writer.start();
   await cluster.clock.advance(700 * second);
   for (const writer of [leader, ...followers]) writer.stop();
-  expect(warnings).toEqual([
-    'apart: the leader has not backed up the last few minutes',
-    'apart: this member sees no backups of its cluster',
-  ]);
+  expect(warnings).toEqual(['apart: the leader has not backed up the last few minutes']);
 });
 
 it('backups start over in a folder that was emptied if somebody allows it, and only once', async () => {

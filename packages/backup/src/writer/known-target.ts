@@ -1,4 +1,3 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { DiskError, parentOf } from '@quorate/ports';
 import { readFile, writeDurably } from '@quorate/snapshot';
 import { BackupError } from '../backup-error.ts';
@@ -11,8 +10,6 @@ const permission = 'begin-anew';
 
 /** How often the other members ask whether a bucket has backups, until they have seen some. Requests cost money. */
 const askBucketEveryMs = 10_000;
-/** A member warns if it has seen none for this long. */
-const unseenMsMax = 600_000;
 
 /**
  * Remembers that a target has had a cluster's backups. If a folder is empty later, its disk is probably not mounted:
@@ -25,13 +22,11 @@ export class KnownTarget {
   #isKnown: boolean | undefined;
   readonly #context: WriterContext;
   #askAtMs = 0;
-  #warnAtMs: number;
 
   constructor(options: MemoryOptions, context: WriterContext) {
     this.#options = options;
     this.#context = context;
     this.#content = `${context.source.clusterId} ${context.target.url}\n`;
-    this.#warnAtMs = context.clock.monotonicMs() + unseenMsMax;
   }
 
   /** A member that does not write learns that the target has backups, in case that it takes over without its disk. */
@@ -40,16 +35,9 @@ export class KnownTarget {
   }
 
   async #learn(): Promise<void> {
-    const { clock, logger, source, target } = this.#context;
+    const { clock, source, target } = this.#context;
     const nowMs = clock.monotonicMs();
     if (await this.isKnown()) return;
-    if (nowMs >= this.#warnAtMs) {
-      this.#warnAtMs = Number.POSITIVE_INFINITY;
-      logger.warn('this member sees no backups of its cluster', {
-        'backup-to': target.url,
-        'what-to-do': adviceOf('backup-failing/unshared'),
-      });
-    }
     if (nowMs < this.#askAtMs) return;
     // A target that does not respond is asked only once.
     this.#askAtMs = Number.POSITIVE_INFINITY;

@@ -12,11 +12,13 @@ export function backupFindings(view: ClusterView): Finding[] {
   const most = (name: string) => Math.max(0, ...members.map((member) => metricOf(member, name) ?? 0));
   const seconds = most('quorate_backup_missing_seconds');
   const [ended, abandoned] = [most('quorate_backup_ended_bytes'), most('quorate_backup_abandoned_bytes')];
-  // Rivals make that gauge count, although the changes are stored.
+  const unshared = members.filter((member) => (metricOf(member, 'quorate_backup_unshared_members') ?? 0) > 0);
+  const apart = `The members do not share one backup target: some do not see that of ${namesOf(unshared)}. Each target has only the changes from while its member led, so a restore needs --point.`;
+  // Rivals and unshared targets make that gauge count, although the changes are stored.
   const hasRivals = most('quorate_backup_rival_timelines') > 0;
   const problems = [
     ...(failing.length > 0 ? [`Backups fail at ${namesOf(failing)}.`] : []),
-    ...(seconds > thresholds.backupMissingSeconds && !hasRivals
+    ...(seconds > thresholds.backupMissingSeconds && !hasRivals && unshared.length === 0
       ? [`The last ${formatDuration(seconds)} are not backed up.`]
       : []),
   ];
@@ -32,6 +34,7 @@ export function backupFindings(view: ClusterView): Finding[] {
   const command = quoratectl(view, 'backup list');
   return [
     ...(problems.length > 0 ? [found('warning', 'backup-failing', problems.join(' '), command)] : []),
+    ...(unshared.length > 0 ? [found('warning', 'backup-failing/unshared', apart, command)] : []),
     ...(hasRivals ? [found('warning', { key: 'backup-rivals/choose', timeline: 'TIMELINE' }, rivals, command)] : []),
     ...verificationFindings(view),
     ...eventFindings(view, command),

@@ -349,6 +349,11 @@ it('warns of another cluster with the same id in the backup target', () => {
   expect(withRivals(1)).toEqual(like(/^warning: .*another cluster with this id.*needs --point/));
 });
 
+it('warns of members that do not share a backup target', () => {
+  const metrics = 'quorate_backup_unshared_members 2\nquorate_backup_missing_seconds 60\n';
+  expect(shown(three({}, { metrics }))).toEqual(like(/^warning: The members do not share one backup target/));
+});
+
 it('says when a limit will be reached, unless that is far away', () => {
   const metrics =
     'quorate_space_remaining_seconds{resource="disk"} 10800\nquorate_space_remaining_seconds{resource="quota"} 9e6\n';

@@ -9,7 +9,7 @@ export const ofBackups = {
     advice: "Check that the backup target can be reached and has space. The members' logs name the cause.",
     cases: {
       key: 'Name the key file that these backups were made with (--backup-key-file, or --key-file of backup run). A new key needs a new folder or prefix.',
-      unshared: 'Give all members the same backup target, which all of them can reach.',
+      unshared: 'Give all members the same backup target: mount one network folder on every machine, or use a bucket.',
       leader: "Read the leader's log, and check that it has --backup-to with the same target.",
     },
     alerts: [

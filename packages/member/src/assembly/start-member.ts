@@ -123,6 +123,7 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
       member,
       isReachable,
       confirmKeys: (revision) => corruption.confirmKeys(revision),
+      targetOf: (urls, probe, timeoutMs) => network.peers.backupTarget(urls, probe, timeoutMs),
       milestonesOf: (urls, timeoutMs) => network.peers.milestones(urls, timeoutMs),
     });
   if (backups) await unlessAborted(requireNoOwnBackups({ member, settings, backups, clock, log }), signal);

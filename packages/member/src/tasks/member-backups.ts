@@ -10,6 +10,7 @@ import {
   PastMoments,
   reachableSpans,
   readCatalogs,
+  type TargetReport,
   type VerifierStatus,
 } from '@quorate/backup';
 import { backedUpRevision, zstd } from '@quorate/backup/internal';
@@ -20,8 +21,8 @@ import type { Replica } from '../replica/replica.ts';
 
 /** How long a member that stops waits for the target, in milliseconds. Containers usually get ten seconds to stop. */
 const flushMsMax = 5000;
-/** How long it waits for the milestones of another member, in milliseconds. */
-const milestonesMsMax = 2000;
+/** How long it waits for another member, in milliseconds. */
+const peerMsMax = 2000;
 
 /** Where and how the cluster is backed up. */
 export interface BackupSettings {
@@ -58,6 +59,7 @@ export interface MemberBackupsOptions extends Pick<MemberOptions, 'clock' | 'ran
   /** Whether a majority has this member's keys at a revision. Rejects if that is not known. */
   readonly confirmKeys: (revision: number) => Promise<boolean>;
   readonly milestonesOf: (urls: readonly string[], timeoutMs: number) => Promise<BackupWriter['milestones']>;
+  readonly targetOf: (urls: readonly string[], probe: string, timeoutMs: number) => Promise<TargetReport>;
   readonly log: { named(caller: string): Logger };
 }
 
@@ -78,14 +80,14 @@ export class MemberBackups {
     const { keepMs, verifyEveryMs, sizeBytesMax, copyEveryMs } = settings;
     const clusterId = hex16(member.clusterId);
     const { store, damage } = member.state;
+    const others = () => member.state.membership.list().filter(({ id }) => id !== member.id);
     const peers = {
       memberId: hex16(member.id),
       memberIds: () => member.state.membership.list().map(({ id }) => hex16(id)),
       suspects: () => suspectsOf(member).map(hex16),
       confirm: confirmKeys,
       othersMilestones() {
-        const others = member.state.membership.list().filter(({ id }) => id !== member.id);
-        const asked = others.map(({ peerUrls }) => options.milestonesOf(peerUrls, milestonesMsMax));
+        const asked = others().map(({ peerUrls }) => options.milestonesOf(peerUrls, peerMsMax));
         return Promise.all(asked.map((answer) => answer.catch(() => undefined)));
       },
     };
@@ -103,6 +105,13 @@ export class MemberBackups {
       // Unless its keys differ from the others', a damaged member still has the right changes, or fails to read them.
       isResponsible: () => member.leadership.isLeader && !damage.isOutvoted,
       memory: { disk, path: `${dataDir}/backup-place`, memberFolder: `${dataDir}/member` },
+      async askOthers(probe) {
+        const asked = others().map(async ({ id, peerUrls }) => {
+          const report = await options.targetOf(peerUrls, probe, peerMsMax).catch(() => undefined);
+          return [hex16(id), report] as const;
+        });
+        return new Map(await Promise.all(asked));
+      },
     });
     const restoring = { ...storage, clusterId, disk, clock, source };
     this.#verifier = new BackupVerifier({
@@ -125,6 +134,11 @@ export class MemberBackups {
   /** For a leader that has not seen that part of the log itself. */
   get milestones(): BackupWriter['milestones'] {
     return this.#writer.milestones;
+  }
+
+  /** Tells another member whether this one sees its target. */
+  report(probe: string): Promise<TargetReport> {
+    return this.#writer.report(probe);
   }
 
   get verification(): VerifierStatus {
@@ -177,7 +191,8 @@ export class MemberBackups {
     const catalogs = await readCatalogs(storage.target, hex16(member.clusterId), clock);
     const spans = catalogs.toReversed().flatMap(reachableSpans);
     const { atMs: verifiedMs = 0, revision: verifiedRevision = 0 } = lastCheck(catalogs) ?? {};
-    const problem = this.status.problem ?? this.verification.problem ?? '';
+    const unshared = this.status.unsharedMembers.map((id) => `member ${id} does not see this target`).join(', ');
+    const problem = this.status.problem ?? this.verification.problem ?? unshared;
     return BackupStatusResponse.create({ to: settings.to, spans, verifiedMs, verifiedRevision, problem });
   }
 

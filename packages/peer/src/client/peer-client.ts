@@ -94,6 +94,17 @@ export class PeerClient {
     }
   }
 
+  /** Asks whether a member's backup target has a probe. One that makes no backups responds with status 404. */
+  async backupTarget(
+    urls: readonly string[],
+    probe: string,
+    timeoutMs: number,
+  ): Promise<{ writer: string; hasProbe: boolean | undefined }> {
+    const request = { path: `/members/backup-target/${probe}`, method: 'GET' as const, headers: {} };
+    const { writer, hasProbe } = documentIn(await this.#ask(urls, request, timeoutMs)) as Record<string, unknown>;
+    return { writer: String(writer), hasProbe: typeof hasProbe === 'boolean' ? hasProbe : undefined };
+  }
+
   /** Asks the leader to renew a lease. Resolves with its TTL in seconds, or undefined if the lease does not exist. */
   async renewLease(urls: readonly string[], id: bigint, timeoutMs: number): Promise<number | undefined> {
     const request = {

@@ -73,6 +73,13 @@ export class MemberRoutes {
     response.writeHead(200).end(this.#requests[name]());
   }
 
+  async backupTarget(response: ServerResponse, probe: string): Promise<void> {
+    if (!this.#requests.backupTarget) throw new PeerRequestError(404, '404 page not found');
+    const report = JSON.stringify(await this.#requests.backupTarget(probe));
+    response.setHeader('Content-Type', 'application/json');
+    response.writeHead(200).end(report);
+  }
+
   async promote(request: IncomingMessage, response: ServerResponse, id: string): Promise<void> {
     if (!/^\d{1,20}$/.test(id)) throw new PeerRequestError(404, `member ${id} not found in cluster`);
     const members = await this.#requests.promote(BigInt(id), request.headers.authorization);

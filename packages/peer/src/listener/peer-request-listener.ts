@@ -51,7 +51,9 @@ function findRoute(
   const [pathname = ''] = (request.url ?? '').split('?');
   const [, , , third = '', fourth = ''] = pathname.split('/');
   switch (
-    pathname.replace(/^\/raft\/stream\/.*/, '/raft/stream').replace(/^(\/members\/(?:promote|database))\/.*/, '$1')
+    pathname
+      .replace(/^\/raft\/stream\/.*/, '/raft/stream')
+      .replace(/^(\/members\/(?:promote|database|backup-target))\/.*/, '$1')
   ) {
     case '/raft':
       return { method: 'POST', route: (req, res) => raft.message(req, res) };
@@ -71,6 +73,8 @@ function findRoute(
       return { method: 'GET', route: (req, res) => sendDatabase(options, req, res, third) };
     case '/members/gateway':
       return { method: 'GET', route: (_req, res) => member.document('gateway', res) };
+    case '/members/backup-target':
+      return { method: 'GET', route: (_req, res) => member.backupTarget(res, third) };
     case '/members/milestones':
       return { method: 'GET', route: (_req, res) => member.document('milestones', res) };
     case '/members/hashkv':

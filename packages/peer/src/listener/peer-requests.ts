@@ -43,6 +43,8 @@ export interface PeerRequests {
   gateway?(): string;
   /** Returns a JSON object with the checksums that this member remembers of the log, by index. Not in etcd. */
   milestones?(): string;
+  /** Resolves with what this member says about its backup target and another member's probe in it. Not in etcd. */
+  backupTarget?(probe: string): Promise<object>;
   /**
    * Promotes a learner; resolves with the members as a JSON list. `authorization` is the request's header, if it has
    * one.

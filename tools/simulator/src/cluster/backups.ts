@@ -83,7 +83,9 @@ export class Backups {
     let sawBase = false;
     let sawKeysMs = Number.POSITIVE_INFINITY;
     const put = (name: string, content: Uint8Array): Promise<void> => {
-      const [, timeline = ''] = name.split('/');
+      const [, timeline] = name.split('/');
+      // A probe belongs to no timeline.
+      if (timeline === undefined) return target.put(name, content);
       // Without the last stored record, nothing may be left to prove that a timeline is the cluster's own.
       // Nor does a writer wait for a silent member's proof while nothing could be restored anyway.
       const mayLackProof =

@@ -93,6 +93,12 @@ export class SimulatedPeers implements Peers {
   readonly milestones: Peers['milestones'] = (urls, timeoutMs) =>
     this.#call(urls, timeoutMs, false, async (callee) => (servingIn(callee) && callee.backups?.milestones) ?? {});
 
+  readonly backupTarget: Peers['backupTarget'] = (urls, probe, timeoutMs) =>
+    this.#call(urls, timeoutMs, false, async (callee) => {
+      if (!servingIn(callee) || callee.backups === undefined) throw new Error('no backups');
+      return callee.backups.report(probe);
+    });
+
   readonly hashOf: Peers['hashOf'] = (urls, _asker, question, timeoutMs) =>
     this.#ask(urls, timeoutMs, (member) =>
       typeof question === 'number' ? member.hashForPeer(question) : member.agreement.answer(question),
