@@ -50,8 +50,8 @@ it('saves from a member that is up to date, and deletes nothing for the snapshot
   expect(await revisionOf('stale.db')).toBeLessThan(2);
 
   await using client = new EtcdClient({ endpoints: lost.endpoint, callTimeoutMs: 1000 });
-  await expect(Array.fromAsync(client.maintenance.snapshot())).rejects.toThrow('pass allowStale');
-  expect(await Array.fromAsync(client.maintenance.snapshot({ allowStale: true }))).not.toEqual([]);
+  await expect(client.maintenance.snapshot().next()).rejects.toThrow('pass allowStale');
+  expect(await client.maintenance.snapshot({ allowStale: true }).next()).toMatchObject({ done: false });
 });
 
 for (const release of [undefined, '3.4', '3.5'] as const) {
