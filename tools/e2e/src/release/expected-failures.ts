@@ -53,6 +53,10 @@ export const expectedFailures: readonly ExpectedFailure[] = [
       /: (an export as CSV has three columns|history --restore says what becomes|import says what becomes of the leases)/,
     change: '`import` and `history --restore` treat leases as `backup recover` does',
   },
+  {
+    names: /: saves from a member that is up to date, and deletes nothing/,
+    change: '`snapshot save` reported success at a member that was cut off',
+  },
 
   // A restore raises the revision.
   {
