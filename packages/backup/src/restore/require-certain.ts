@@ -3,7 +3,7 @@
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, newestKnown, type Segment, unsharedWith } from '../catalog/catalog.ts';
 import { shortIdOf } from '../catalog/names.ts';
-import { comparePositions, isBefore, type Position, pointId } from '../catalog/position.ts';
+import { comparePositions, isBefore, laterOf, type Position, pointId } from '../catalog/position.ts';
 import { timeText, type Unobserved, windowsOf } from '../catalog/spans.ts';
 import { entryKind, readEntries, readNumber } from '../object/entry.ts';
 import { type Reading, SegmentReader } from '../object/segment.ts';
@@ -121,8 +121,11 @@ async function stateGapIn({ catalog, plan }: FoundPoint, reading: Reading, befor
   const reader = new SegmentReader(reading, catalog.history);
   for (const segment of plan.changes.filter(({ kind, end }) => kind === 'gap' && isBefore(after, end))) {
     const { gaps = [] } = (await reader.open(segment)).summary ?? {};
-    const gap = gaps.find(({ start, end }) => isBefore(start, before) && isBefore(after, end));
-    if (gap !== undefined) return gap;
+    for (const gap of gaps) {
+      // A base backup has them all.
+      const start = laterOf(gap.start, plan.copy.position);
+      if (isBefore(start, before) && isBefore(after, gap.end)) return { start, end: gap.end };
+    }
   }
   return undefined;
 }
