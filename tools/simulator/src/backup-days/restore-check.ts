@@ -317,8 +317,7 @@ export class RestoreCheck {
 
   #checkRaise({ point, revision, raise, startRevision }: Checked): void {
     const highest = raise === 0 ? 0 : Math.max(0, ...[...this.#world.target.objects.keys()].map(endRevisionOf));
-    // As in etcd, the raise counts from the last record, and revision 1 has none.
-    if (startRevision === Math.max(1, (revision === 1 ? 0 : revision) + raise) && startRevision > highest) return;
+    if (startRevision === revision + raise && startRevision > highest) return;
     throw new Violation(
       'raised revisions never go back',
       `${point}+${raise} starts at ${startRevision}, of ${highest}`,
