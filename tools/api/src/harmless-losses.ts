@@ -8,5 +8,8 @@ export const harmlessLosses: Readonly<Record<string, string>> = Object.fromEntri
     'member type Member.databaseNotes.',
     'member.Member.open(0).joiner',
   ].map((path) => [path, 'the origin has replaced it, and no page of the manual shows it']),
-  ...['UntimedChanges', 'FoundMoment.untimed', 'OpenMoment.untimed', 'RestoredBackup.untimed'].map((name) => [`backup type ${name}`, 'such a time is refused, and no page of the manual shows it']),
+  ...['UntimedChanges', 'FoundMoment.untimed', 'OpenMoment.untimed', 'RestoredBackup.untimed'].map((name) => [
+    `backup type ${name}`,
+    'such a time is refused, and no page of the manual shows it',
+  ]),
 ]);
