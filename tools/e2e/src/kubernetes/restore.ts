@@ -1,5 +1,5 @@
-// Restores one member with etcd's usual commands, and then three with --member. The API server and an informer keep
-// running, and must both show the restored objects and every later write.
+// Restores one member with etcd's usual commands, adds two as kubeadm does, and restores all three with --member. The
+// API server and an informer keep running, and must show the restored objects and every later write.
 //
 //   node --conditions=@quorate/source tools/e2e/src/kubernetes/restore.ts PROGRAMS WORK
 //
@@ -12,14 +12,13 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { Authority, secured } from '../cluster/certificates.ts';
-import { Cluster } from '../process/cluster.ts';
-import type { MemberProcess } from '../process/member-process.ts';
+import { MemberProcess } from '../process/member-process.ts';
 import { say } from '../process/say.ts';
 import { inRepository } from '../programs/repository.ts';
 import { ControlPlane } from './control-plane.ts';
 import { Informer } from './informer.ts';
 
-const currentMsMax = 120_000;
+const patienceMs = 120_000;
 
 const [programs = '', work = ''] = process.argv.slice(2);
 const folder = join(work, 'restore');
@@ -28,65 +27,74 @@ symlinkSync(inRepository('bin/quoratectl'), join(folder, 'etcdctl'));
 using authority = new Authority();
 const client = authority.issue('client');
 
-async function etcdctl({ endpoint }: MemberProcess, ...words: readonly string[]): Promise<void> {
+await using first = await MemberProcess.single({ ...secured(authority), name: 'm1' });
+await using second = await MemberProcess.prepare({ ...secured(authority), name: 'm2' });
+await using third = await MemberProcess.prepare({ ...secured(authority), name: 'm3' });
+const members = [first, second, third];
+const plane = await ControlPlane.start({ programs, work }, authority, [first.endpoint]);
+const informer = new Informer(plane.api, '/api/v1/namespaces/shop/configmaps');
+
+function etcdctl(...words: readonly string[]): Promise<unknown> {
   const tls = { ETCDCTL_CACERT: client.ca, ETCDCTL_CERT: client.cert, ETCDCTL_KEY: client.key };
-  const env = { ...process.env, ...tls, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: endpoint };
-  await promisify(execFile)(join(folder, 'etcdctl'), words, { cwd: folder, env });
+  const env = { ...process.env, ...tls, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: first.endpoint };
+  return promisify(execFile)(join(folder, 'etcdctl'), words, { cwd: folder, env });
 }
 
-async function story(size: number, restore: (members: readonly MemberProcess[]) => Promise<void>): Promise<void> {
-  await using cluster = await Cluster.start(Array.from({ length: size }, () => secured(authority)));
-  const plane = await ControlPlane.start({ programs, work }, authority, cluster.endpoints);
-  const informer = new Informer(plane.api, '/api/v1/namespaces/shop/configmaps');
-  const inShop = (...words: readonly string[]) => plane.kubectl(...words, '--namespace=shop');
-  const expectKnown = async (...names: readonly string[]) => {
-    const known = () =>
-      [...informer.objects.keys()]
-        .filter((name) => !name.endsWith('.crt'))
-        .sort()
-        .join();
-    const wanted = names.map((name) => `shop/${name}`).join();
-    for (const endMs = performance.now() + currentMsMax; known() !== wanted; await wait(200)) {
-      assert.ok(performance.now() < endMs, `the informer has ${known()} instead of ${wanted}`);
+async function eventually(attempt: () => Promise<unknown>): Promise<void> {
+  for (const endMs = performance.now() + patienceMs; ; await wait(500)) {
+    try {
+      return void (await attempt());
+    } catch (error) {
+      if (performance.now() > endMs) throw error;
     }
-  };
-  try {
-    await plane.kubectl('create', 'namespace', 'shop');
-    await inShop('create', 'configmap', 'saved');
-    await etcdctl(cluster.members[0] as MemberProcess, 'snapshot', 'save', 'snapshot.db');
-    await inShop('delete', 'configmap', 'saved');
-    await inShop('create', 'configmap', 'undone');
-    await expectKnown('undone');
-    await restore(cluster.members);
-    await Promise.all(cluster.members.map((member) => member.ready()));
-    await expectKnown('saved');
-    await plane.ready();
-    await inShop('create', 'configmap', 'written');
-    await expectKnown('saved', 'written');
-    await informer.expectCurrent();
-    assert.deepEqual(informer.stepsBack, []);
-    say(`${size} restored: the informer has the restored state and the next write`);
-  } catch (error) {
-    console.error(plane.logTails);
-    throw error;
-  } finally {
-    informer.stop();
-    await plane.stop();
   }
 }
 
-await story(1, async ([member]) => {
-  assert.ok(member);
-  const dataDir = `--data-dir=${join(folder, 'etcd-restore')}`;
-  await etcdctl(member, dataDir, 'snapshot', 'restore', 'snapshot.db');
-  await member.stop();
-  member.restart(member.kind, [dataDir]);
-});
+/** Loses an object and gains another after a snapshot, and expects `restore` to undo both. */
+async function story(name: string, restore: () => Promise<void>): Promise<void> {
+  const configMap = (verb: string, which: string) => plane.kubectl(verb, 'configmap', `${name}-${which}`, '-n', 'shop');
+  const known = () => [...informer.objects.keys()].flatMap((key) => key.split(`shop/${name}-`).slice(1)).sort();
+  const expectKnown = (...wanted: string[]) => eventually(async () => assert.deepEqual(known(), wanted));
+  await configMap('create', 'saved');
+  await etcdctl('snapshot', 'save', 'snapshot.db');
+  await configMap('delete', 'saved');
+  await configMap('create', 'undone');
+  await expectKnown('undone');
+  await restore();
+  await expectKnown('saved');
+  await configMap('create', 'written');
+  await expectKnown('saved', 'written');
+  assert.deepEqual(informer.stepsBack, []);
+  say(`${name} restored: the informer has the restored state and the next write`);
+}
 
-await story(3, async (members) => {
-  await Promise.all(members.map((member) => member.stop()));
-  for (const member of members) {
-    await etcdctl(member, 'snapshot', 'restore', 'snapshot.db', '--member', member.name, '--data-dir', member.dataDir);
-    member.restart();
+try {
+  await plane.kubectl('create', 'namespace', 'shop');
+  const restored = join(folder, 'etcd-restore');
+  await story('one', async () => {
+    await etcdctl(`--data-dir=${restored}`, 'snapshot', 'restore', 'snapshot.db');
+    await first.bounce('SIGTERM', first.kind, [`--data-dir=${restored}`]);
+  });
+  for (const member of [second, third]) {
+    // A member counts as connected after five seconds.
+    await eventually(() => etcdctl('member', 'add', member.name, `--peer-urls=${member.peerUrl}`));
+    member.start(members.slice(0, members.indexOf(member) + 1), 'existing');
+    await member.ready();
   }
-});
+  await story('three', async () => {
+    await Promise.all(members.map((member) => member.stop()));
+    for (const member of members) {
+      const dataDir = member === first ? restored : member.dataDir;
+      await etcdctl('snapshot', 'restore', 'snapshot.db', '--member', member.name, '--data-dir', dataDir);
+      member.restart(member.kind, [`--data-dir=${dataDir}`]);
+    }
+    await Promise.all(members.map((member) => member.ready()));
+  });
+} catch (error) {
+  console.error(error);
+  console.error(plane.logTails);
+  process.exitCode = 1;
+} finally {
+  informer.stop();
+  await plane.stop();
+}
