@@ -38,7 +38,7 @@ function withoutChance(text: string): string {
 }
 
 /** Flags that etcd's tools do not have. */
-const ownFlags = /^ {6}--(keep|make-room|if-missing)\b.*\n/gm;
+const ownFlags = /^ {6}--(keep|make-room|if-missing|member(?= string +Name of the member to restore))\b.*\n/gm;
 
 /** Drops the log output of Go's client. */
 function errorsOf(stderr: string): string {

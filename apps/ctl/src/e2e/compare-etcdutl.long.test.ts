@@ -71,6 +71,8 @@ describe('as etcdutl', () => {
       const lines = stderr
         .replaceAll(join(folder, 'etcd'), '<dir>')
         .replaceAll(join(folder, 'ours'), '<dir>')
+        // These two flags differ on purpose.
+        .replace(/^( +--(?:bump-revision uint|mark-compacted)) .*/gm, '$1')
         .split('\n');
       // etcdutl prints some errors again after the usage.
       const isRepeated = (text: string, at: number) => text.startsWith('Error: ') && lines.indexOf(text) < at;

@@ -218,7 +218,7 @@ async function restoreFound(
     hasLaterState: !options.isTemporary && (await hasLaterState(found, reader)),
     hasRivals: !options.isTemporary && (await hasRivals(found, catalogs, reading)),
     isRevisionAmbiguous: restored.members.length > 1 && (await isRevisionAmbiguous(wanted, catalogs, reading, options)),
-    raise: raise ?? restored.revisions.to - (last.revision > 1 ? restored.revisions.from : 0),
+    raise: raise ?? restored.revisions.to - restored.revisions.from,
     highestRevision,
     history: timeline,
     revision: wanted.revision,
