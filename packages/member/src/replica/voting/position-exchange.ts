@@ -12,8 +12,11 @@ import type { LogGuard } from './log-guard.ts';
 import { SeenPositions } from './seen-positions.ts';
 import { endOf, isBehind } from './voting-rule.ts';
 
-/** Time between two updates of what a member has seen, and for a peer to respond, in milliseconds. */
+/** Time between two updates of what a member has seen, in milliseconds. */
 const lookMs = 1_000;
+
+/** Time for a peer to respond, in milliseconds. A distant one may need a TLS handshake first. */
+const responseMsMax = 5_000;
 
 /** A member that stops waits this many milliseconds for its last update, so that a peer that hangs costs little. */
 const lastLookMs = 200;
@@ -104,9 +107,15 @@ export class PositionExchange {
     this.#noteFollowers();
     // The leader knows about all members, so the others are rarely asked.
     const { leaderId } = this.#options.node.basicStatus();
-    if (this.#outdatedIds().includes(leaderId)) await this.#ask(leaderId);
-    if (!this.#periodic.isStopped) await Promise.all(this.#outdatedIds().map((id) => this.#ask(id)));
+    await this.#askBriefly(this.#outdatedIds().filter((id) => id === leaderId));
+    await this.#askBriefly(this.#outdatedIds());
     if (!this.#periodic.isStopped) await this.#seen.save();
+  }
+
+  /** A peer that hangs must not hold up what the others tell. A late response counts for the next update. */
+  async #askBriefly(ids: readonly bigint[]): Promise<void> {
+    if (ids.length === 0 || this.#periodic.isStopped) return;
+    await Promise.race([Promise.all(ids.map((id) => this.#ask(id))), this.#periodic.pause(lookMs)]);
   }
 
   /** The reachable members that may have news. In an idle cluster there are none. */
@@ -134,7 +143,7 @@ export class PositionExchange {
   }
 
   #ask(id: bigint): Promise<void> {
-    const asking = this.#asking.get(id) ?? this.#request(id, lookMs).finally(() => this.#asking.delete(id));
+    const asking = this.#asking.get(id) ?? this.#request(id, responseMsMax).finally(() => this.#asking.delete(id));
     this.#asking.set(id, asking);
     return asking;
   }
