@@ -130,7 +130,7 @@ export const options: readonly Scenario[] = [
   {
     ...addedAgain('a restore', async (world, first) => {
       await restoreAlone(world, first);
-      first.restart();
+      first.start([first]);
     }),
     isVariation: true,
   },
