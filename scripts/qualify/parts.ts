@@ -23,7 +23,7 @@ const many = (command: string) => `QUORATE_CASES=many ${command}`;
 const simulate = (words: string) => `npm run --silent simulate -- ${words} --jobs 2`;
 const scenarios = (words: string) => `npm run --silent scenarios -- ${words}`;
 
-const browser = ['', '-any-etcd', '-cluster', '-editor', '-login', '-many-keys', '-million-keys'];
+const browser = ['', '-any-etcd', '-cluster', '-editor', '-login', '-many-keys', '-million-keys', '-seen', '-secured'];
 const costliest = ['memory', 'site', ...browser.map((name) => `console${name}`)];
 const artifacts = ['release', 'acceptance', 'git-install', 'publish', 'drop-in-image', 'deploy', 'examples'];
 const slowFaults = ['failpoints', 'src/damage', 'bad-input', 'replacement', 'backup-s3'];

@@ -48,6 +48,8 @@ describe.runIf(hasBrowser)('the backups in the console', () => {
     await page.getByLabel('Recover /config/billing/limits').check();
     await page.getByRole('button', { name: 'Recover 2 keys…' }).click();
     await page.getByRole('dialog').getByText('written again').waitFor();
+    await page.getByRole('dialog').getByText('stays, changed since').waitFor();
+    await page.getByLabel('Overwrite keys that have been changed since').check();
     await page.getByRole('dialog').getByText('overwritten', { exact: true }).waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
     await put(endpoint, '/config/checkout/database', 'created after the preview');

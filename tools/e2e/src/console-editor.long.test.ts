@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { accessibilityProblems, hasBrowser, openConsole } from './browser/browser.ts';
-import { gateway, put, readValue } from './browser/gateway.ts';
+import { gateway, type Json, put, readValue } from './browser/gateway.ts';
 import { MemberProcess } from './process/member-process.ts';
 
 describe.runIf(hasBrowser)('the editor of the web console', () => {
@@ -64,8 +64,9 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
     const { page } = window;
     const name = page.getByRole('textbox', { name: 'Key' });
     const createInVain = async (key: string) => {
-      await page.getByText(`This creates ${key}.`).waitFor();
-      await button(page, 'Create').click();
+      await page.getByText('A key with this name exists.').waitFor();
+      expect(await button(page, 'Create').isDisabled()).toBe(true);
+      await button(page, 'Show what is there now').click();
       await page.getByRole('region', { name: 'Difference' }).getByText(`− old ${key}`).waitFor();
       expect(await readValue(member.endpoint, key)).toBe(`old ${key}`);
     };
@@ -82,15 +83,95 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
     await createInVain('/other');
   });
 
-  it('warns that a restored version loses its lease', async () => {
-    const { ID } = await gateway(member.endpoint, 'lease/grant', { TTL: 600 });
-    await gateway(member.endpoint, 'kv/put', { key: btoa('/leased'), value: btoa('old'), lease: ID });
-    await put(member.endpoint, '/leased', 'new');
-    await using window = await openConsole(member.endpoint, 'keys?key=/leased');
-    const { page } = window;
-    await button(page, 'History').click();
-    await button(page, 'Restore').click();
-    await page.getByRole('dialog').getByText('Leases are not restored').waitFor();
+  it('restores a version with the lease that it had, and leaves a draft alone', async () => {
+    const grant = async () => (await gateway(member.endpoint, 'lease/grant', { TTL: 600 })).ID;
+    const [lease, other] = [await grant(), await grant()];
+    const key = btoa('/leased');
+    const stored = async () => ((await gateway(member.endpoint, 'kv/range', { key })).kvs as Json[])[0];
+    await put(member.endpoint, '/leased', 'permanent');
+    await gateway(member.endpoint, 'kv/put', { key, value: btoa('old'), lease });
+    await gateway(member.endpoint, 'kv/put', { key, value: btoa('new'), lease: other });
+    await using window = await openConsole(member.endpoint, 'keys?key=/leased&edit=key');
+    const { page, complaints } = window;
+    await field(page).fill('my draft');
+    for (const label of ['Cancel', 'Keep as draft', 'History']) await button(page, label).click();
+    const confirm = page.getByRole('dialog').getByRole('button', { name: 'Restore' });
+    const open = async (versions: number, index: number) => {
+      await expect.poll(() => page.getByRole('row').count(), { timeout: 20_000 }).toBe(versions + 1);
+      await button(page, 'Restore').nth(index).click();
+    };
+    const restore = async () => {
+      await confirm.click();
+      await page.getByRole('dialog').waitFor({ state: 'detached' });
+    };
+    await open(3, 0);
+    await restore();
+    expect(await stored()).toMatchObject({ value: btoa('old'), lease });
+    await open(4, -1);
+    await page.getByText('The key loses its present lease').waitFor();
+    await restore();
+    expect(await stored()).not.toHaveProperty('lease');
+
+    await open(5, 0);
+    await page.getByText('back, and expires with it').waitFor();
+    await gateway(member.endpoint, 'lease/revoke', { ID: lease });
+    await confirm.click();
+    await button(page, 'Show what is there now').click();
+    await page.getByText('The lease of this version has ended.').waitFor();
+    expect(await confirm.isDisabled()).toBe(true);
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await page.getByLabel('Restore it as a permanent key').check();
+    await restore();
+    expect(await readValue(member.endpoint, '/leased')).toBe('old');
+    expect(await stored()).not.toHaveProperty('lease');
+
+    await button(page, 'Continue').click();
+    await page.getByRole('dialog').getByText('my draft').waitFor();
+    expect(complaints).toEqual([]);
+  });
+
+  it('says how the text is stored, and takes bytes for a new key', async () => {
+    await put(member.endpoint, '/port', Uint8Array.of(0x1f, 0x90));
+    await put(member.endpoint, '/compact', '{"a":1}');
+    await using window = await openConsole(member.endpoint, 'keys?key=/port&edit=key');
+    const { page, complaints } = window;
+    const form = page.getByLabel('Edit as');
+    const editAs = async (name: string, label: string) => {
+      await form.selectOption(name);
+      await page.getByRole('textbox', { name: label }).waitFor();
+    };
+    const write = async (action: string) => {
+      for (const label of ['Review', action]) await button(page, label).click();
+      await page.getByRole('dialog').waitFor({ state: 'detached' });
+    };
+    expect(await form.inputValue()).toBe('hex');
+    await field(page).fill('9090');
+    await button(page, 'Review').click();
+    await page.getByText('For text, edit the value as text.').waitFor();
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await field(page).fill('39 30');
+    await editAs('text', 'Text');
+    expect(await field(page).textContent()).toBe('90');
+    await write('Write');
+    expect(await readValue(member.endpoint, '/port')).toBe('90');
+
+    await page.goto(`${member.endpoint}/console/#/keys?key=/compact&edit=key`);
+    expect(await form.locator(':checked').textContent()).toBe('JSON, stored without spaces');
+    await editAs('text', 'Text');
+    await field(page).fill('{ "a": 2 }');
+    await write('Write');
+    expect(await readValue(member.endpoint, '/compact')).toBe('{ "a": 2 }');
+
+    await button(page, 'New key').click();
+    await page.getByRole('textbox', { name: 'Key' }).fill('/bytes');
+    await editAs('hex', 'hexadecimal');
+    await field(page).fill('00 ff');
+    await page.reload();
+    await write('Create');
+    expect(await gateway(member.endpoint, 'kv/range', { key: btoa('/bytes') })).toMatchObject({
+      kvs: [{ value: 'AP8=' }],
+    });
+    expect(complaints).toEqual([]);
   });
 
   it('grants the role that was chosen, also if its name ends with a space', async () => {
@@ -140,9 +221,9 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
     await field(page).fill('mine');
     await put(member.endpoint, '/shared', 'three');
     await page.getByText('Somebody else has changed this key').waitFor();
-    await button(page, 'Compare with that').click();
+    await button(page, 'Show what is there now').click();
     await page.getByRole('region', { name: 'Difference' }).getByText('− three').waitFor();
-    await button(page, 'Write').click();
+    await button(page, 'Overwrite').click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     expect(await readValue(member.endpoint, '/shared')).toBe('mine');
     expect(complaints).toEqual([]);
@@ -171,6 +252,25 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
     await page.getByText('This is not valid JSON.').waitFor();
     console.log(`the longest task took ${await page.evaluate('window.longestMs')} ms`);
     expect(complaints).toEqual([]);
+  });
+
+  it('discards at a logout the drafts from before authentication was enabled', async () => {
+    await using open = await MemberProcess.single();
+    await using window = await openConsole(open.endpoint, 'keys?key=/a&edit=key');
+    const { page } = window;
+    await field(page).fill('a secret');
+    for (const label of ['Cancel', 'Keep as draft']) await button(page, label).click();
+    await gateway(open.endpoint, 'auth/user/add', { name: 'root', password: 'r' });
+    await gateway(open.endpoint, 'auth/user/grant', { user: 'root', role: 'root' });
+    await gateway(open.endpoint, 'auth/enable');
+    await page.getByLabel('User').fill('root');
+    await page.getByLabel('Password').fill('r');
+    await button(page, 'Log in').click();
+    await page.getByText('Your change to /a is not saved.').waitFor();
+    for (const label of ['Log out', 'Discard and log out']) await button(page, label).click();
+    await page.getByRole('heading', { name: 'Log in' }).waitFor();
+    await page.reload();
+    expect(await page.evaluate('JSON.stringify(sessionStorage)')).toBe('{}');
   });
 
   it('keeps a draft while the login has ended, but not for another user', async () => {

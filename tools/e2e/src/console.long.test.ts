@@ -143,10 +143,10 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
     expect(await accessibilityProblems(page)).toEqual([]);
     await put(endpoint, '/flags/maintenance', 'planned');
     await page.getByRole('button', { name: 'Write' }).click();
-    await page.getByText('The key was changed in the meantime').waitFor();
+    await page.getByRole('button', { name: 'Show what is there now' }).click();
     expect(await readValue(endpoint, '/flags/maintenance')).toBe('planned');
     await page.getByRole('region', { name: 'Difference' }).getByText('− planned').waitFor();
-    await page.getByRole('button', { name: 'Write' }).click();
+    await page.getByRole('button', { name: 'Overwrite' }).click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     expect(await readValue(endpoint, '/flags/maintenance')).toBe('on');
     expect(await page.evaluate('document.activeElement.textContent')).toBe('Edit');
@@ -155,8 +155,8 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
     await page.getByRole('textbox', { name: 'Key' }).fill('/flags/maintenance');
     await page.getByRole('textbox', { name: 'Value' }).fill('not this way');
     await page.getByRole('button', { name: 'Review' }).click();
-    await page.getByRole('button', { name: 'Create' }).click();
-    await page.getByText('The key was changed in the meantime').waitFor();
+    await page.getByText('A key with this name exists.').waitFor();
+    expect(await page.getByRole('button', { name: 'Create' }).isDisabled()).toBe(true);
     expect(await readValue(endpoint, '/flags/maintenance')).toBe('on');
     expect(complaints).toEqual([]);
   });
@@ -180,7 +180,7 @@ describe.runIf(hasBrowser)('the web console of a cluster of three', () => {
     await page.getByRole('button', { name: 'Search the history' }).click();
     await page.getByText('Deleted', { exact: true }).waitFor();
     await page.getByRole('button', { name: 'Restore' }).first().click();
-    await page.getByRole('button', { name: 'Create' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     expect(await readValue(endpoint, '/config/limits')).toBe('{"limit":300,"burst":20}');
     expect(complaints).toEqual([]);

@@ -4,6 +4,7 @@ import { historyIntervalMs, MeasurementHistory } from './measurement-history.ts'
 function metrics(writes: number, memory: number): string {
   return [
     `grpc_server_handled_total{grpc_code="OK",grpc_method="Put"} ${writes}`,
+    `grpc_server_handled_total{grpc_code="ResourceExhausted",grpc_method="Put"} ${7 * writes}`,
     `etcd_disk_wal_fsync_duration_seconds_bucket{le="0.001"} 0`,
     `etcd_disk_wal_fsync_duration_seconds_bucket{le="0.002"} ${writes}`,
     `etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} ${writes}`,

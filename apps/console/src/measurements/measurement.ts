@@ -71,8 +71,8 @@ export interface Reading {
 /** Reads the counters from a page of metrics. */
 export function readingOf(metricsText: string, timeMs: number): Reading {
   const found = readMetrics(metricsText, sampleNames);
-  const handled = found.get(calls) ?? [];
-  const timed = found.get(`${requests}_bucket`) ?? found.get(`${handling}_bucket`) ?? [];
+  const handled = (found.get(calls) ?? []).filter(hasSucceeded);
+  const timed = (found.get(`${requests}_bucket`) ?? found.get(`${handling}_bucket`) ?? []).filter(hasSucceeded);
   return {
     timeMs,
     writes: total(ofTypes(handled, writeTypes)),
@@ -86,6 +86,11 @@ export function readingOf(metricsText: string, timeMs: number): Reading {
     database: found.get(database)?.[0]?.value,
     startSeconds: found.get(started)?.[0]?.value,
   };
+}
+
+/** A rejected request is neither a write nor a read. Each metric tells by another label, or not at all. */
+function hasSucceeded({ labels: { grpc_code = 'OK', success } }: Sample): boolean {
+  return grpc_code === 'OK' && success !== 'false';
 }
 
 function ofTypes(samples: readonly Sample[], types: RegExp): Sample[] {

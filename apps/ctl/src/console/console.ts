@@ -117,6 +117,11 @@ class ConsoleCluster implements Disposable {
 
   readonly handle: HttpHandler = async (request) => {
     const memberId = request.header('quorate-member');
+    // The page asks for the leader after a learner's refusal. A learner does not tell where the others are.
+    if (memberId === 'leader') {
+      const advice = 'Start quoratectl console with the --endpoints of voting members.';
+      return refusal(400, 9, `This member is a learner, which answers almost no requests. ${advice}`);
+    }
     let endpoint: string | undefined;
     if (memberId !== undefined) {
       try {

@@ -62,6 +62,10 @@ export function otherMembers(member: Member, tls: ClientTls | undefined, findGat
   const here = hexId(member.id);
   return {
     isHere: (memberId) => memberId === here,
+    leaderId: () => {
+      const { leaderId } = member.status();
+      return leaderId === 0n ? undefined : hexId(leaderId);
+    },
     originOf: (memberId) => {
       const found = member.state.membership.list().find(({ id }) => hexId(id) === memberId);
       if (found === undefined) throw new RpcError(StatusCode.NotFound, `no member has the id ${memberId}`);

@@ -32,6 +32,7 @@ function echo(name: string): HttpHandler {
 async function startMember(name: string, served = echo(name)): Promise<AsyncDisposable> {
   const handler = withMemberRouting(served, {
     isHere: (memberId) => memberId === name,
+    leaderId: () => 'b',
     originOf: (memberId) => {
       const port = ports[memberId];
       if (port === undefined) throw new RpcError(StatusCode.NotFound, `no member has the id ${memberId}`);
@@ -63,6 +64,7 @@ it('a request is answered by the member named in it', async () => {
   expect(await ask(undefined)).toEqual({ status: 201, text: 'a POST /v3/kv/range  token secret {}' });
   expect(await ask('a')).toMatchObject({ text: 'a POST /v3/kv/range  token secret {}' });
   expect(await ask('B', '/v3/kv/range?x=%20')).toEqual({ status: 201, text: 'b POST /v3/kv/range x=+ token  {}' });
+  expect(await ask('leader')).toMatchObject({ text: 'b POST /v3/kv/range  token  {}' });
   expect(await ask('b', '/debug/vars')).toMatchObject({ text: 'a POST /debug/vars  token secret {}' });
 });
 

@@ -4,7 +4,7 @@ import { httpStatusOf, StatusCode } from '../status/status-code.ts';
 import { ForwardError, forwardRequest, type HttpOrigin } from './forward-request.ts';
 import type { HttpHandler, HttpResponse } from './http-message.ts';
 
-/** Names the member that should answer, by its id in hexadecimal. */
+/** Names the member that should answer, by its id in hexadecimal or as `leader`. */
 const memberHeader = 'quorate-member';
 
 /** Marks a forwarded request, so that misconfigured addresses cannot cause a forwarding loop. */
@@ -20,6 +20,8 @@ const forwardedPath = /^\/(v3\/|metrics(\/history)?$|version$|health$)/;
 export interface MemberDirectory {
   /** Whether the member is this server. */
   isHere(memberId: string): boolean;
+  /** The id of the leader; `undefined` if there is none. */
+  leaderId?(): string | undefined;
   /** The client URL of a member. Throws an `RpcError` if it is not known. */
   originOf(memberId: string): HttpOrigin | Promise<HttpOrigin>;
 }
@@ -30,7 +32,9 @@ export interface MemberDirectory {
  */
 export function withMemberRouting(handler: HttpHandler, members: MemberDirectory, sharing?: Sharing): HttpHandler {
   return async (request) => {
-    const memberId = request.header(memberHeader)?.toLowerCase();
+    const named = request.header(memberHeader)?.toLowerCase();
+    const memberId = named === 'leader' ? members.leaderId?.() : named;
+    if (named !== undefined && memberId === undefined) return refusal(StatusCode.Unavailable, 'etcdserver: no leader');
     if (memberId === undefined || members.isHere(memberId) || !forwardedPath.test(request.path)) {
       return handler(request);
     }

@@ -34,18 +34,25 @@ export interface ConsoleWindow extends AsyncDisposable {
 export interface WindowOptions {
   readonly isNarrow?: boolean;
   readonly scheme?: 'light' | 'dark';
+  /** Whether to accept a server's certificate from a test's own authority. */
+  readonly acceptsAnyCertificate?: boolean;
 }
 
 /** Opens a page of the console, such as `keys?key=/a`, in its own browser: one that hangs spoils no other test. */
 export async function openConsole(
   endpoint: string,
   place: string,
-  { isNarrow = false, scheme = 'light' }: WindowOptions = {},
+  { isNarrow = false, scheme = 'light', acceptsAnyCertificate = false }: WindowOptions = {},
 ): Promise<ConsoleWindow> {
   const viewport = isNarrow ? { width: 390, height: 780 } : { width: 1280, height: 800 };
   await using opened = new AsyncDisposableStack();
   const browser = opened.use(await startBrowser());
-  const context = await browser.newContext({ viewport, colorScheme: scheme, acceptDownloads: true });
+  const context = await browser.newContext({
+    viewport,
+    colorScheme: scheme,
+    acceptDownloads: true,
+    ignoreHTTPSErrors: acceptsAnyCertificate,
+  });
   const page = await context.newPage();
   page.setDefaultTimeout(20_000);
   const complaints: string[] = [];

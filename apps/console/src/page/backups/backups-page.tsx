@@ -109,7 +109,7 @@ function Health({ status: { to, spans, verifiedMs, problem } }: { readonly statu
       {missingMs > missingMsMax && (
         <p class="finding warning">The last {formatDuration(missingMs / 1000)} are not backed up.</p>
       )}
-      <div class={`finding ${isOld ? '' : 'well'}`}>
+      <div class={`finding ${isOld || problem !== '' || missingMs > missingMsMax ? '' : 'well'}`}>
         <span>
           Backed up to <span class="mono">{to}</span>. {checked}
         </span>

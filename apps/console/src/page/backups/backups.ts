@@ -69,8 +69,9 @@ async function ask<Answer>(
   signal?: AbortSignal,
   timeoutMs = timeoutMsDefault,
 ): Promise<Answer> {
-  // Each member restores for itself, so all requests go to the same one.
-  const id = memberList.value?.header.member_id;
+  // Each member restores for itself, so all requests go to the same one. A learner leaves it to the leader.
+  const { header, members = [] } = memberList.value ?? {};
+  const id = members.find(({ ID, isLearner }) => ID === header?.member_id && !isLearner)?.ID;
   const member = id === undefined ? undefined : hexId(id);
   try {
     for (;;) {

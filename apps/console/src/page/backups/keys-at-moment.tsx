@@ -55,7 +55,6 @@ export function KeysAtMoment({ atMs, range, onlyChanges, onChoose }: KeysAtMomen
   const entries = pages.flatMap((page) => page.entries);
   const isPart = isLoading || pages.at(-1)?.next !== undefined;
   const keys = picked.size > 0 ? [...picked.values()].map((key) => ({ key })) : [range];
-  const hasChangedKeys = entries.some(({ kind }) => kind === 'changed');
   const refusal = error && refusalIn(error);
   const done = (text: string) => {
     setResult(text);
@@ -113,16 +112,7 @@ export function KeysAtMoment({ atMs, range, onlyChanges, onChoose }: KeysAtMomen
           </button>
         </p>
       )}
-      {isRecovering && (
-        <RecoverDialog
-          moment={moment}
-          keys={keys}
-          // Whoever ticks a changed key wants its old value.
-          overwrites={picked.size > 0 && hasChangedKeys}
-          onClose={() => setRecovering(false)}
-          onDone={done}
-        />
-      )}
+      {isRecovering && <RecoverDialog moment={moment} keys={keys} onClose={() => setRecovering(false)} onDone={done} />}
     </section>
   );
 }

@@ -1,8 +1,9 @@
 import { useRef, useState } from 'preact/hooks';
 import type { Bytes } from '../gateway/bytes.ts';
 import { keyText } from '../gateway/visible-text.ts';
+import { Confirm } from '../parts/confirm.tsx';
 import { formatCount, plural } from '../parts/format.ts';
-import { Confirm, Dialog, Loading, Problem } from '../parts/parts.tsx';
+import { Dialog, Loading, Problem } from '../parts/parts.tsx';
 import { useAnswer } from '../shell/use-answer.ts';
 import { type Moment, type RecoveryAction, recover } from './backups.ts';
 
@@ -22,16 +23,14 @@ const shownMax = 500;
 interface RecoverDialogProps {
   readonly moment: Moment;
   readonly keys: readonly { readonly key: Bytes; readonly end?: Bytes }[];
-  /** Whether keys that have been changed since are overwritten, unless the user decides otherwise. */
-  readonly overwrites: boolean;
   readonly onClose: () => void;
   /** Receives a sentence that says what was written. */
   readonly onDone: (result: string) => void;
 }
 
 /** Shows what recovering some keys will write, and writes it. */
-export function RecoverDialog({ moment, keys, overwrites, onClose, onDone }: RecoverDialogProps) {
-  const [overwrite, setOverwrite] = useState(overwrites);
+export function RecoverDialog({ moment, keys, onClose, onDone }: RecoverDialogProps) {
+  const [overwrite, setOverwrite] = useState(false);
   const request = { moment, keys, overwrite };
   const preview = useAnswer((signal) => recover(request, signal), [overwrite]);
   const writing = useRef<AbortController>(undefined);
@@ -69,15 +68,15 @@ export function RecoverDialog({ moment, keys, overwrites, onClose, onDone }: Rec
       writing.current = undefined;
     }
   };
-  // While keys are written, closing stops that, and leaves the dialog to say how far it came.
-  const close = () => (writing.current ? writing.current.abort() : onClose());
   const hasChanged = overwrite || affected.some(({ action }) => action === 'KEEP');
   return (
     <Confirm
       title={written === 0 ? 'There is nothing to write' : `Write ${plural(written, 'key')}?`}
       action={written === 0 ? 'Close' : 'Recover'}
       isDangerous={overwrite}
-      onClose={close}
+      seen={undefined}
+      onClose={onClose}
+      onStop={() => writing.current?.abort()}
       onConfirm={written === 0 ? async () => {} : confirm}
     >
       {partial}

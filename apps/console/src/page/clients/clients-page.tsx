@@ -5,8 +5,9 @@ import { utf8 } from '../gateway/bytes.ts';
 import { GatewayError, permissionDenied } from '../gateway/call.ts';
 import { listMembers } from '../gateway/members.ts';
 import { keyText } from '../gateway/visible-text.ts';
+import { Confirm } from '../parts/confirm.tsx';
 import { hexId, plural } from '../parts/format.ts';
-import { Confirm, Empty, Loading, Problem } from '../parts/parts.tsx';
+import { Empty, Loading, Problem } from '../parts/parts.tsx';
 import { useInterval } from '../shell/use-interval.ts';
 import { mayAdminister } from '../users/own-rights.ts';
 import { readActivity, revokeEmptyLeases, type ShownActivity, type ShownTime } from './activity.ts';
@@ -144,16 +145,17 @@ function Activity({ members, failures }: Sample) {
       ))}
       {revoked && (
         <Confirm
-          title={`Revoke ${plural(revoked.count, 'lease')} without keys?`}
+          title="Revoke the leases without keys?"
           action="Revoke"
           isDangerous
+          seen={undefined}
           onClose={() => setRevoked(undefined)}
           onConfirm={() => revokeEmptyLeases((revoked.member as ShownActivity).id, revoked.caller)}
         >
           <p>
             This revokes all leases without keys that {text(revoked.member.name)} has granted to{' '}
-            {text(callerText(revoked.caller))}. If it still needs one, as a session between two locks does, it gets an
-            error.
+            {text(callerText(revoked.caller))}: {plural(revoked.count, 'lease')} so far. If it still needs one, as a
+            session between two locks does, it gets an error.
           </p>
         </Confirm>
       )}

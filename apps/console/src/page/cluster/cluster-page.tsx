@@ -12,7 +12,6 @@ import { Findings } from './findings.tsx';
 import { measure, moments, recentValue } from './measurements.ts';
 import { Members } from './members.tsx';
 import { spanMsMax } from './moments.ts';
-import { NoticeView } from './notice.tsx';
 import { StartNotice } from './start-notice.tsx';
 import { StatusLine } from './status-line.tsx';
 import { stopOutlookOf } from './stop-outlook.ts';
@@ -56,7 +55,6 @@ export function ClusterPage() {
           <span>What you see is from {formatTime(new Date(view.timeMs))}.</span>
         </p>
       )}
-      <NoticeView />
       <StartNotice view={view} />
       <Members view={view} stop={stop} />
       <Findings view={view} findings={findings} />

@@ -1,8 +1,9 @@
-import { signal } from '@preact/signals';
+import { effect, signal } from '@preact/signals';
 import { type ClusterSource, type ClusterView, readCluster } from '@quorate/diagnosis/internal';
 import { type CallOptions, call, fetchText } from '../gateway/call.ts';
 import { listMembers } from '../gateway/members.ts';
 import { noteRevision } from '../gateway/revision-clock.ts';
+import { endedLogin, session } from '../gateway/session.ts';
 import { keyText } from '../gateway/visible-text.ts';
 import { commandFlags, loadCommandFlags } from './command-flags.ts';
 
@@ -19,6 +20,11 @@ export {
 
 /** The state of the cluster; `undefined` until the first response. */
 export const cluster = signal<ClusterView | undefined>(undefined);
+
+// It may name keys that the next user may not read.
+effect(() => {
+  if (session.value === undefined && endedLogin.peek() === undefined) cluster.value = undefined;
+});
 
 /** Why the last refresh failed. */
 export const clusterError = signal<Error | undefined>(undefined);

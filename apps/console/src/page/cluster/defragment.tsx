@@ -1,14 +1,15 @@
 import { useState } from 'preact/hooks';
 import { call } from '../gateway/call.ts';
 import { nameText } from '../gateway/visible-text.ts';
+import { Confirm } from '../parts/confirm.tsx';
 import { formatBytes, formatDuration, formatMs } from '../parts/format.ts';
-import { Confirm } from '../parts/parts.tsx';
+import { report } from '../parts/notice.tsx';
+import { place } from '../shell/location.ts';
 import { useInterval } from '../shell/use-interval.ts';
 import { cluster, refreshCluster } from './cluster-state.ts';
 import type { MemberActionProps } from './membership.tsx';
-import { notice } from './notice.tsx';
 
-export function Defragment({ member, onClose }: MemberActionProps) {
+export function Defragment({ member, seen, onClose }: MemberActionProps) {
   const [startMs, setStartMs] = useState<number>();
   const { sizeBytes = 0, usedBytes = 0 } = member.status ?? {};
   const defragment = async () => {
@@ -20,7 +21,10 @@ export function Defragment({ member, onClose }: MemberActionProps) {
       await refreshCluster();
       const after = cluster.value?.members.find(({ id }) => id === member.id)?.status?.sizeBytes;
       const sizes = after === undefined ? '' : `: ${formatBytes(sizeBytes)} became ${formatBytes(after)}`;
-      notice.value = `${nameText(member.name)} has been defragmented in ${formatMs(tookMs)}${sizes}.`;
+      report(
+        `${nameText(member.name)} has been defragmented in ${formatMs(tookMs)}${sizes}.`,
+        () => place.value.page === 'cluster',
+      );
     } finally {
       setStartMs(undefined);
     }
@@ -29,6 +33,7 @@ export function Defragment({ member, onClose }: MemberActionProps) {
     <Confirm
       title={`Defragment ${nameText(member.name)}?`}
       action="Defragment"
+      seen={seen}
       onClose={onClose}
       onConfirm={defragment}
     >

@@ -1,10 +1,11 @@
 import { useState } from 'preact/hooks';
 import { call } from '../gateway/call.ts';
 import { nameText } from '../gateway/visible-text.ts';
+import { Confirm } from '../parts/confirm.tsx';
 import { formatBytes, formatCount } from '../parts/format.ts';
-import { Confirm } from '../parts/parts.tsx';
-import { type Alarm, type ClusterView, nameOf, refreshCluster } from './cluster-state.ts';
-import { notice } from './notice.tsx';
+import { type Alarm, type ClusterView, cluster, nameOf } from './cluster-state.ts';
+import { reportChange } from './report-change.ts';
+import { useSeenCluster } from './use-seen-cluster.ts';
 
 /** Asks up to which revision to delete the history, and deletes it. */
 export function Compact({ view, onClose }: { readonly view: ClusterView; readonly onClose: () => void }) {
@@ -14,11 +15,21 @@ export function Compact({ view, onClose }: { readonly view: ClusterView; readonl
   const compact = async (fields: FormData) => {
     const revision = Number(fields.get('revision'));
     await call('kv/compaction', { revision, physical: true }, { timeoutMs: 0 });
-    await refreshCluster();
-    notice.value = `The history before revision ${formatCount(revision)} has been deleted. Defragment the members to shrink their files.`;
+    const text = `The history before revision ${formatCount(revision)} has been deleted. Defragment the members to shrink their files.`;
+    const sizeOf = (id: string) => view.members.find((member) => member.id === id)?.status?.sizeBytes ?? 0;
+    await reportChange(text, ({ members }) =>
+      members.some(({ id, status }) => status && status.sizeBytes >= sizeOf(id)),
+    );
   };
   return (
-    <Confirm title="Compact the history?" action="Compact" isDangerous onClose={onClose} onConfirm={compact}>
+    <Confirm
+      title="Compact the history?"
+      action="Compact"
+      isDangerous
+      seen={undefined}
+      onClose={onClose}
+      onConfirm={compact}
+    >
       <p>
         Deletes what keys contained before a revision, on all members. Every key keeps its value as of that revision and
         all later ones. Watches that continue from before it have to start again.
@@ -38,22 +49,31 @@ interface DisarmProps {
 }
 
 /** Says what happens without the alarm, and clears it. */
-export function Disarm({ alarm, view, onClose }: DisarmProps) {
+export function Disarm({ alarm, view: first, onClose }: DisarmProps) {
   const { kind, memberId } = alarm;
+  // A lack of space is one problem, however many members have raised the alarm.
+  const raisedIn = ({ alarms }: ClusterView) =>
+    alarms.filter((each) => each.kind === kind && (kind === 'NOSPACE' || each.memberId === memberId));
+  const seen = useSeenCluster(first, (view) => raisedIn(view).length > 0);
+  const view = seen.state;
   const member = view.members.find(({ id }) => id === memberId);
   const { sizeBytes = 0, quotaBytes = 0 } = member?.status ?? {};
   const disarm = async () => {
-    // A lack of space is one problem, however many members have raised the alarm.
-    const same = kind === 'NOSPACE' ? view.alarms.filter((each) => each.kind === kind) : [alarm];
-    for (const each of same) {
+    for (const each of raisedIn(cluster.peek() ?? view)) {
       const request = { action: 'DEACTIVATE', memberID: BigInt(`0x${each.memberId}`).toString(), alarm: kind };
       await call('maintenance/alarm', request);
     }
-    await refreshCluster();
-    notice.value = `The alarm ${kind} was cleared.`;
+    await reportChange(`The alarm ${kind} was cleared.`, ({ alarms }) => alarms.every((each) => each.kind !== kind));
   };
   return (
-    <Confirm title={`Clear the alarm ${kind}?`} action="Clear the alarm" onClose={onClose} onConfirm={disarm}>
+    <Confirm
+      title={`Clear the alarm ${kind}?`}
+      action="Clear the alarm"
+      seen={seen}
+      refusal={raisedIn(view).length === 0 ? 'The alarm is no longer raised.' : undefined}
+      onClose={onClose}
+      onConfirm={disarm}
+    >
       {kind === 'NOSPACE' ? (
         <p>
           The cluster accepts writes again. The database of {member ? nameText(nameOf(member)) : memberId} has{' '}

@@ -1,13 +1,15 @@
 import { damageOf, isInCluster } from '@quorate/diagnosis/internal';
 import { useState } from 'preact/hooks';
 import { nameText } from '../gateway/visible-text.ts';
+import { Confirm } from '../parts/confirm.tsx';
 import { Menu } from '../parts/menu.tsx';
-import { Confirm } from '../parts/parts.tsx';
+import { dismissNotice, reportFailure } from '../parts/notice.tsx';
 import { mayAdminister, ownRights } from '../users/own-rights.ts';
 import { type ClusterView, leaderOf, type MemberView, nameOf } from './cluster-state.ts';
 import { Defragment } from './defragment.tsx';
 import { type MemberActionProps, MoveLeader, PromoteMember, RemoveMember, ReplaceMember } from './membership.tsx';
 import { doubtAbout, saveSnapshot, snapshotProgress } from './snapshot.ts';
+import { useSeenCluster } from './use-seen-cluster.ts';
 
 const questions = {
   lead: { label: 'Make leader', Dialog: MoveLeader },
@@ -37,16 +39,13 @@ function changesFor(member: MemberView, view: ClusterView): readonly QuestionNam
 }
 
 /** The actions available for a member. */
-export function MemberActions({
-  member,
-  view,
-  onError,
-}: Omit<MemberActionProps, 'onClose'> & { readonly onError: (error: Error) => void }) {
+export function MemberActions({ member, view }: Pick<MemberActionProps, 'member' | 'view'>) {
   const [asked, setAsked] = useState<QuestionName>();
-  const Question = asked && questions[asked].Dialog;
   const [doubt, setDoubt] = useState<string>();
+  const onError = (error: Error) => reportFailure(`The snapshot of ${nameText(member.name)} failed`, error);
   const save = () => {
     const stamp = new Date().toISOString().slice(0, 19).replaceAll(':', '-');
+    dismissNotice();
     saveSnapshot(member.id, `${member.name}-${stamp}.db`).catch(onError);
   };
   const saveIfCurrent = () =>
@@ -63,12 +62,13 @@ export function MemberActions({
   return (
     <>
       <Menu label={`Actions for ${nameText(nameOf(member))}`} items={items} />
-      {Question && <Question member={member} view={view} onClose={() => setAsked(undefined)} />}
+      {asked && <Question name={asked} member={member} view={view} onClose={() => setAsked(undefined)} />}
       {doubt && (
         <Confirm
           title={`${nameText(nameOf(member))} may lack acknowledged writes`}
           action="Save anyway"
           isDangerous
+          seen={undefined}
           onClose={() => setDoubt(undefined)}
           onConfirm={async () => save()}
         >
@@ -79,5 +79,36 @@ export function MemberActions({
         </Confirm>
       )}
     </>
+  );
+}
+
+/** The dialog of a change, which shows the cluster as it was when it was opened. */
+function Question({
+  name,
+  member: first,
+  view,
+  onClose,
+}: Omit<MemberActionProps, 'seen'> & { readonly name: QuestionName }) {
+  const memberIn = ({ members }: ClusterView) => members.find(({ id }) => id === first.id);
+  const isPossibleIn = (state: ClusterView) => {
+    const member = memberIn(state);
+    return member !== undefined && changesFor(member, state).includes(name);
+  };
+  const seen = useSeenCluster(view, (state) => [isPossibleIn(state), name === 'lead' && leaderOf(state.members)?.id]);
+  const { label, Dialog } = questions[name];
+  if (isPossibleIn(seen.state)) {
+    return <Dialog member={memberIn(seen.state) ?? first} view={seen.state} seen={seen} onClose={onClose} />;
+  }
+  return (
+    <Confirm
+      title={nameText(nameOf(first))}
+      action={label}
+      seen={seen}
+      refusal={`“${label}” no longer applies to this member.`}
+      onClose={onClose}
+      onConfirm={async () => {}}
+    >
+      <p>It {memberIn(seen.state)?.status === undefined ? 'does not respond' : 'responds'}.</p>
+    </Confirm>
   );
 }

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { nameText, visibleText } from '../gateway/visible-text.ts';
 import { formatBytes, formatCount, formatMs } from '../parts/format.ts';
 import { Menu } from '../parts/menu.tsx';
-import { CardTable, Problem } from '../parts/parts.tsx';
+import { CardTable } from '../parts/parts.tsx';
 import { mayAdminister } from '../users/own-rights.ts';
 import { type ClusterView, leaderOf, type MemberView } from './cluster-state.ts';
 import { Compact } from './history-actions.tsx';
@@ -14,7 +14,6 @@ import type { StopOutlook } from './stop-outlook.ts';
 
 /** The table of members. Without `stop`, it does not say who can be stopped. */
 export function Members({ view, stop }: { readonly view: ClusterView; readonly stop: StopOutlook | undefined }) {
-  const [error, setError] = useState<Error>();
   const [asked, setAsked] = useState<'add' | 'compact'>();
   const close = () => setAsked(undefined);
   const remarks = [agreementOf(view)?.text, versionText(view)].filter(Boolean).join(' ');
@@ -36,7 +35,6 @@ export function Members({ view, stop }: { readonly view: ClusterView; readonly s
       </div>
       {asked === 'add' && <AddMember view={view} onClose={close} />}
       {asked === 'compact' && <Compact view={view} onClose={close} />}
-      {error && <Problem error={error} />}
       <SnapshotProgressBar />
       <CardTable
         headings={
@@ -66,7 +64,7 @@ export function Members({ view, stop }: { readonly view: ClusterView; readonly s
             <StopCell answer={stop?.answers.get(member.id)} />
             <StatusCells member={member} />
             <td class="last">
-              <MemberActions member={member} view={view} onError={setError} />
+              <MemberActions member={member} view={view} />
             </td>
           </tr>
         ))}

@@ -1,8 +1,11 @@
 import { hexId, quoratectl } from '@quorate/diagnosis/internal';
+import { useState } from 'preact/hooks';
 import { call, GatewayError } from '../gateway/call.ts';
 import { nameText } from '../gateway/visible-text.ts';
+import { Confirm } from '../parts/confirm.tsx';
 import { plural } from '../parts/format.ts';
-import { Confirm } from '../parts/parts.tsx';
+import { dismissNotice } from '../parts/notice.tsx';
+import type { Seen } from '../parts/use-seen.ts';
 import {
   type ClusterView,
   leaderOf,
@@ -12,12 +15,15 @@ import {
   refreshCluster,
   votersOf,
 } from './cluster-state.ts';
-import { notice } from './notice.tsx';
+import { reportChange } from './report-change.ts';
 import { awaited } from './start-notice.tsx';
+import { useSeenCluster } from './use-seen-cluster.ts';
 
 export interface MemberActionProps {
   readonly member: MemberView;
   readonly view: ClusterView;
+  /** Its state is `view`. */
+  readonly seen: Seen<ClusterView>;
   readonly onClose: () => void;
 }
 
@@ -30,7 +36,7 @@ interface AddResponse {
 
 /** Shows how to start a member that the cluster has just added. */
 async function awaitStart({ member }: AddResponse, name: string, event: string): Promise<void> {
-  notice.value = undefined;
+  dismissNotice();
   awaited.value = { id: hexId(member.ID), name, event };
   await refreshCluster();
 }
@@ -42,18 +48,22 @@ function outlookFor(voterCount: number): string {
   return `Then ${plural(voterCount, 'member votes', 'members vote')}, and ${tolerated}.`;
 }
 
-export function MoveLeader({ member, view, onClose }: MemberActionProps) {
+function hasPeerUrlOf(member: MemberView, peerUrls: readonly string[]): boolean {
+  return member.peerUrls.some((url) => peerUrls.includes(url));
+}
+
+export function MoveLeader({ member, view, seen, onClose }: MemberActionProps) {
   const leader = leaderOf(view.members);
   const move = async () => {
     const request = { targetID: decimal(member.id) };
     await call('maintenance/transfer-leadership', request, { member: leader?.id });
-    await refreshCluster();
-    notice.value = `${nameText(member.name)} is the leader.`;
+    await reportChange(`${nameText(member.name)} is the leader.`, ({ members }) => leaderOf(members)?.id === member.id);
   };
   return (
     <Confirm
       title={`Make ${nameText(member.name)} the leader?`}
       action="Make leader"
+      seen={seen}
       onClose={onClose}
       onConfirm={move}
     >
@@ -65,16 +75,21 @@ export function MoveLeader({ member, view, onClose }: MemberActionProps) {
   );
 }
 
-export function PromoteMember({ member, view, onClose }: MemberActionProps) {
+export function PromoteMember({ member, view, seen, onClose }: MemberActionProps) {
   const promote = async () => {
     await call('cluster/member/promote', { ID: decimal(member.id) });
-    // The leader has answered. The member that serves this page lists a learner until it has applied the change too.
-    await call('cluster/member/list', { linearizable: true }).catch(() => undefined);
-    await refreshCluster();
-    notice.value = `${nameText(member.name)} is a voting member.`;
+    await reportChange(`${nameText(member.name)} is a voting member.`, ({ members }) =>
+      votersOf(members).some(({ id }) => id === member.id),
+    );
   };
   return (
-    <Confirm title={`Promote ${nameText(member.name)}?`} action="Promote" onClose={onClose} onConfirm={promote}>
+    <Confirm
+      title={`Promote ${nameText(member.name)}?`}
+      action="Promote"
+      seen={seen}
+      onClose={onClose}
+      onConfirm={promote}
+    >
       <p>
         The learner becomes a voting member and can be elected. {outlookFor(votersOf(view.members).length + 1)} The
         cluster refuses while the learner is still copying data.
@@ -83,20 +98,23 @@ export function PromoteMember({ member, view, onClose }: MemberActionProps) {
   );
 }
 
-export function RemoveMember({ member, view, onClose }: MemberActionProps) {
+export function RemoveMember({ member, view, seen, onClose }: MemberActionProps) {
   const { isLearner, name, id, status } = member;
   const remaining = votersOf(view.members).filter((each) => each.id !== id);
   const responding = remaining.filter((each) => each.status !== undefined).length;
   const quorum = quorumOf(remaining.length);
   const remove = async () => {
     await call('cluster/member/remove', { ID: decimal(id) });
-    notice.value = `${nameText(name || 'The member')} was removed from the cluster.`;
-    await refreshCluster();
+    await reportChange(
+      `${nameText(name || 'The member')} was removed from the cluster.`,
+      ({ members }) => !members.some((each) => hasPeerUrlOf(each, member.peerUrls)),
+    );
   };
   return (
     <Confirm
       title={`Remove ${nameText(nameOf(member))}?`}
       action="Remove"
+      seen={seen}
       isDangerous
       onClose={onClose}
       onConfirm={remove}
@@ -119,7 +137,7 @@ export function RemoveMember({ member, view, onClose }: MemberActionProps) {
 /** gRPC's code for a method that the server does not have. */
 const unimplemented = 12;
 
-export function ReplaceMember({ member, view, onClose }: MemberActionProps) {
+export function ReplaceMember({ member, view, seen, onClose }: MemberActionProps) {
   const { id, name, peerUrls, isLearner } = member;
   const replace = async () => {
     const request = { ID: decimal(id), name, peerURLs: peerUrls, isLearner };
@@ -130,7 +148,14 @@ export function ReplaceMember({ member, view, onClose }: MemberActionProps) {
     await awaitStart(response, name, `${nameText(name)} was replaced.`);
   };
   return (
-    <Confirm title={`Replace ${nameText(name)}?`} action="Replace" isDangerous onClose={onClose} onConfirm={replace}>
+    <Confirm
+      title={`Replace ${nameText(name)}?`}
+      action="Replace"
+      seen={seen}
+      isDangerous
+      onClose={onClose}
+      onConfirm={replace}
+    >
       <p>
         Do this if its disk is lost or its log is damaged. It cannot return with its old data directory. A learner with
         the same name and peer URLs takes its place{!isLearner && ', and gets a vote once it has caught up'}.
@@ -141,17 +166,19 @@ export function ReplaceMember({ member, view, onClose }: MemberActionProps) {
 
 /** Asks for the peer URLs of a new member, and adds it. */
 export function AddMember({ view, onClose }: { readonly view: ClusterView; readonly onClose: () => void }) {
-  const voters = votersOf(view.members).length;
+  const seen = useSeenCluster(view);
+  const [wantsLearner, setWantsLearner] = useState(true);
+  const voters = votersOf(seen.state.members);
+  // A voter counts towards the quorum from when it is added, but cannot vote before it is started.
+  const mayVoteAtOnce = voters.filter(({ status }) => status !== undefined).length >= quorumOf(voters.length + 1);
+  const isLearner = wantsLearner || !mayVoteAtOnce;
   const add = async (fields: FormData) => {
     const peerURLs = String(fields.get('urls')).match(/[^\s,]+/g) ?? [];
-    const response = await call<AddResponse>('cluster/member/add', {
-      peerURLs,
-      isLearner: fields.get('learner') !== null,
-    });
+    const response = await call<AddResponse>('cluster/member/add', { peerURLs, isLearner });
     await awaitStart(response, String(fields.get('name')).trim(), 'The member was added.');
   };
   return (
-    <Confirm title="Add a member" action="Add" onClose={onClose} onConfirm={add}>
+    <Confirm title="Add a member" action="Add" seen={seen} onClose={onClose} onConfirm={add}>
       <p>
         This tells the cluster to expect the member. You start it afterwards, with the flags that the page then shows.
       </p>
@@ -164,12 +191,20 @@ export function AddMember({ view, onClose }: { readonly view: ClusterView; reado
         <input name="name" class="mono" pattern="[^,=]*" placeholder="db4" spellcheck={false} />
       </label>
       <label class="inline">
-        <input name="learner" type="checkbox" defaultChecked />
+        <input
+          type="checkbox"
+          checked={isLearner}
+          disabled={!mayVoteAtOnce}
+          onChange={(event) => setWantsLearner(event.currentTarget.checked)}
+        />
         Add it as a learner
       </label>
       <p class="muted">
-        A learner copies the data without a vote, so it cannot delay writes. Promote it when it has caught up.{' '}
-        {outlookFor(voters + 1)}
+        {!mayVoteAtOnce && 'As a voter, it would stop all writes until it runs. '}
+        {isLearner
+          ? 'A learner copies the data without a vote, so it cannot delay writes. Promote it when it has caught up.'
+          : 'A voter counts towards the quorum at once, and as a failed member until it runs.'}{' '}
+        {outlookFor(voters.length + 1)}
       </p>
     </Confirm>
   );

@@ -25,7 +25,7 @@ const timeoutMsDefault = 10_000;
 export const codeStorage = 'quorate-code';
 
 export interface CallOptions {
-  /** The id, in hexadecimal, of the member that should answer. Defaults to the one that serves this page. */
+  /** The id, in hexadecimal, of the member that should answer, or `leader`. Defaults to the one that serves this page. */
   readonly member?: string | undefined;
   readonly signal?: AbortSignal | undefined;
   /** 0 for no limit. */
@@ -99,8 +99,13 @@ async function send(path: string, request: object, options: CallOptions, mayRene
   throw error;
 }
 
-function post(path: string, request: object, options: CallOptions): Promise<Response> {
-  return fetchFrom(`v3/${path}`, { method: 'POST', body: JSON.stringify(request) }, options);
+async function post(path: string, request: object, options: CallOptions): Promise<Response> {
+  const init = { method: 'POST', body: JSON.stringify(request) };
+  const response = await fetchFrom(`v3/${path}`, init, options);
+  if (response.ok || options.member !== undefined || !isLearnerRefusal(await errorIn(response.clone())))
+    return response;
+  // A learner refuses nearly everything, but it forwards requests.
+  return fetchFrom(`v3/${path}`, init, { ...options, member: 'leader' });
 }
 
 async function errorIn(response: Response): Promise<GatewayError> {
@@ -153,7 +158,8 @@ async function fetchFrom(path: string, init: RequestInit, options: CallOptions):
     const isJson = /json/.test(response.headers.get('content-type') ?? '');
     // A proxy answers for a server that is gone, but not in JSON.
     if (/^v3\//.test(path) && [502, 503, 504].includes(response.status) && !isJson) noteSilence();
-    else noteAnswer();
+    // The other paths are answered by quoratectl console even if the cluster is gone.
+    else if (/^v3\//.test(path)) noteAnswer();
     return response;
   } catch (error) {
     // Anything else than an interruption means that there is no connection.
@@ -172,6 +178,10 @@ interface ErrorBody {
 function errorOf(body: ErrorBody, status: number): GatewayError {
   const text = (body.message ?? `HTTP status ${status}`).replace(/^rpc error: code = \w+ desc = /, '');
   return new GatewayError(body.code ?? body.grpc_code ?? 2, text);
+}
+
+export function isLearnerRefusal({ message }: Error): boolean {
+  return message.includes('not supported for learner');
 }
 
 function wantsLogin({ message }: GatewayError): boolean {

@@ -110,45 +110,52 @@ export interface Expected {
   readonly modRevision: number;
 }
 
-/** The key has changed since it was read. */
+/** Something has changed since it was shown, so nothing was written. */
 export class ConflictError extends Error {
   override readonly name = 'ConflictError';
-  /** The current state of the key; `undefined` if it does not exist. */
-  readonly current: KeyValue | undefined;
 
-  constructor(current: KeyValue | undefined) {
-    super(
-      current === undefined
-        ? 'The key was deleted in the meantime.'
-        : `The key was changed in the meantime, at revision ${current.modRevision}.`,
-    );
-    this.current = current;
+  constructor() {
+    super('Somebody else has made a change in the meantime.');
   }
 }
 
+/** A key as it was read: without a value if it did not exist at that revision. */
+export interface ReadKey {
+  readonly keyValue: KeyValue | undefined;
+  readonly revision: number;
+}
+
+/** Reads a key at a revision; 0 for the latest. Rejects with a `GatewayError`. */
+export async function readKey(key: Uint8Array, at = 0, options?: CallOptions): Promise<ReadKey> {
+  const { keyValues, revision } = await range(key, { revision: at }, options);
+  return { keyValue: keyValues[0], revision };
+}
+
+/** The revision of a key's last change, or 0 if it does not exist. */
+export function modRevisionOf({ keyValue }: ReadKey): number {
+  return keyValue?.modRevision ?? 0;
+}
+
 /**
- * Writes a key, or deletes it if `value` is undefined, provided that it is in the expected state. The key keeps its
- * lease. Resolves with the revision of the change. Rejects with a `ConflictError` or a `GatewayError`.
+ * Writes a key, or deletes it if `value` is undefined, provided that it is in the expected state. Rejects with a
+ * `ConflictError` or a `GatewayError`.
+ *
+ * @param lease in decimal, and `0` for none. Without it, the key keeps its lease.
  */
-export async function change({ key, modRevision }: Expected, value: Uint8Array | undefined): Promise<number> {
+export async function change(
+  { key, modRevision }: Expected,
+  value: Uint8Array | undefined,
+  lease?: string,
+): Promise<void> {
   const encoded = toBase64(key);
-  const keepsLease = modRevision > 0 ? { ignore_lease: true } : {};
+  const ofLease = lease === undefined ? { ignore_lease: modRevision > 0 } : { lease };
   const operation =
     value === undefined
       ? { request_delete_range: { key: encoded } }
-      : { request_put: { key: encoded, value: toBase64(value), ...keepsLease } };
-  const answer = await call<{
-    header: HeaderJson;
-    succeeded?: boolean;
-    responses?: readonly { response_range?: { kvs?: readonly KeyValueJson[] } }[];
-  }>('kv/txn', {
+      : { request_put: { key: encoded, value: toBase64(value), ...ofLease } };
+  const { succeeded } = await call<{ succeeded?: boolean }>('kv/txn', {
     compare: [{ key: encoded, target: 'MOD', result: 'EQUAL', mod_revision: String(modRevision) }],
     success: [operation],
-    failure: [{ request_range: { key: encoded } }],
   });
-  if (answer.succeeded !== true) {
-    const [found] = answer.responses?.[0]?.response_range?.kvs ?? [];
-    throw new ConflictError(found && keyValueOf(found));
-  }
-  return Number(answer.header.revision);
+  if (succeeded !== true) throw new ConflictError();
 }

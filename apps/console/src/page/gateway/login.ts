@@ -1,12 +1,17 @@
 import { hexId } from '../parts/format.ts';
 import { toBase64 } from './bytes.ts';
-import { call, codeStorage } from './call.ts';
+import { call, codeStorage, lacksQuorum } from './call.ts';
+import { lostSinceMs } from './connection.ts';
 import { memberList } from './members.ts';
 import { endSession, loginCount, needs, session, startSession } from './session.ts';
 
-/** Logs in as a user of the cluster. Rejects with a `GatewayError`. */
+/** Logs in as a user of the cluster. Rejects with an `Error`. */
 export async function logIn(name: string, password: string): Promise<void> {
-  const { token } = await call<{ token: string }>('auth/authenticate', { name, password });
+  const { token } = await call<{ token: string }>('auth/authenticate', { name, password }).catch((error: Error) => {
+    if (!lacksQuorum(error) || lostSinceMs.peek() !== undefined) throw error;
+    const reason = error.message.replace(/^etcdserver: /, '');
+    throw new Error(`Nobody can log in while the cluster has no quorum (${reason}). Start the members that are down.`);
+  });
   startSession({ name, token }, password);
 }
 

@@ -9,6 +9,7 @@ export interface WatchQuery {
   readonly startRevision?: number;
   /** Whether events include the previous value. */
   readonly withPrevious?: boolean;
+  readonly onlyDeletions?: boolean;
 }
 
 export interface WatchEvent {
@@ -38,13 +39,14 @@ interface WatchJson {
  * `GatewayError`.
  */
 export async function* watch(query: WatchQuery, signal: AbortSignal): AsyncGenerator<WatchAnswer, void, undefined> {
-  const { key, end, startRevision = 0, withPrevious = false } = query;
+  const { key, end, startRevision = 0, withPrevious = false, onlyDeletions = false } = query;
   const request = {
     create_request: {
       key: toBase64(key.length === 0 ? Uint8Array.of(0) : key),
       ...(end && { range_end: toBase64(end) }),
       ...(startRevision > 0 && { start_revision: String(startRevision) }),
       ...(withPrevious && { prev_kv: true }),
+      ...(onlyDeletions && { filters: ['NOPUT'] }),
     },
   };
   for await (const answer of messages<WatchJson>('watch', request, { signal })) {

@@ -4,9 +4,9 @@ import { show, type View } from './view.ts';
 
 /** Offers the drafts of this tab, except the one that is open. */
 export function DraftNotices({ view }: { readonly view: View }) {
-  const others = [...drafts.value].filter(([, { key, isTyped }]) => {
+  const others = [...drafts.value].filter(([, { key }]) => {
     const isOpen = key === undefined ? view.edit === 'new' : view.edit === 'key' && isSame(key, view.key);
-    return isTyped && !isOpen;
+    return !isOpen;
   });
   return (
     <>

@@ -1,6 +1,7 @@
 import { effect, signal } from '@preact/signals';
 import { type Bytes, fromBase64, toBase64 } from '../gateway/bytes.ts';
 import { endedLogin, session } from '../gateway/session.ts';
+import type { FormName } from '../values/editable-text.ts';
 
 /** Text in the editor that is not saved. */
 export interface Draft {
@@ -8,16 +9,14 @@ export interface Draft {
   readonly key: Bytes | undefined;
   /** The name of a new key, as typed. */
   readonly typedName: string;
-  /** The value that the text was made from. Its format decides how the text is stored. */
+  /** The value that the text was made from. */
   readonly original: Bytes;
   readonly text: string;
+  /** How the text is stored. */
+  readonly form: FormName;
   /** The revision of the key's last change when the draft was begun; 0 if it did not exist. */
   readonly modRevision: number;
   readonly isReviewing: boolean;
-  /** Whether somebody typed it. An earlier value that is about to be restored need not be kept. */
-  readonly isTyped: boolean;
-  /** Whether the earlier version that it restores had a lease. */
-  readonly hadLease?: boolean;
   /** Who was logged in; `undefined` if the cluster needs no login. */
   readonly user: string | undefined;
 }
@@ -35,7 +34,7 @@ const itemPrefix = `quorate-draft ${window.location.pathname} `;
 const storeDelayMs = 300;
 
 /**
- * The drafts of this tab by {@link draftId}. They survive reloading, and end with the tab or with another user's
+ * The drafts of this tab by {@link draftId}. They survive reloading, and end with the tab, a logout or another user's
  * login.
  */
 export const drafts = signal<ReadonlyMap<string, Draft>>(new Map(storedDrafts()));
@@ -49,7 +48,7 @@ let timer: number | undefined;
 
 export function keepDraft(draft: Omit<Draft, 'user'>): void {
   const id = draftId(draft.key);
-  drafts.value = new Map([...drafts.peek(), [id, { ...draft, user: session.value?.name }]]);
+  drafts.value = new Map([...drafts.peek(), [id, { ...draft, user: (session.peek() ?? endedLogin.peek())?.name }]]);
   unstored.add(id);
   timer ??= window.setTimeout(storeDrafts, storeDelayMs);
 }
@@ -91,8 +90,7 @@ function storeDrafts(): void {
 window.addEventListener('pagehide', storeDrafts);
 
 effect(() => {
-  const isAnyTyped = [...drafts.value.values()].some(({ isTyped }) => isTyped);
-  if (isAnyTyped) window.addEventListener('beforeunload', askBeforeUnload);
+  if (drafts.value.size > 0) window.addEventListener('beforeunload', askBeforeUnload);
   else window.removeEventListener('beforeunload', askBeforeUnload);
 });
 
@@ -107,6 +105,10 @@ effect(() => {
   // A login that ended by itself leaves the drafts, because the same user continues with them.
   const hasLoggedOut = user === undefined && lastUser !== undefined && endedLogin.peek() === undefined;
   if (user === undefined && !hasLoggedOut) return;
-  for (const [id, draft] of drafts.peek()) if (draft.user !== undefined && draft.user !== user) dropDraft(id);
+  for (const [id, draft] of drafts.peek()) {
+    // A draft from before authentication was enabled belongs to the first who logs in.
+    if (!hasLoggedOut && draft.user === undefined) keepDraft(draft);
+    else if (hasLoggedOut || draft.user !== user) dropDraft(id);
+  }
   lastUser = user;
 });

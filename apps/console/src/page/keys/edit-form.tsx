@@ -1,31 +1,37 @@
 import { claimsToBeJson } from '@quorate/browsing';
 import type { FunctionComponent } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { type Bytes, noBytes } from '../gateway/bytes.ts';
-import { ConflictError, change, type KeyValue, range } from '../gateway/key-value.ts';
+import { type Bytes, compareBytes, noBytes } from '../gateway/bytes.ts';
+import { ConflictError, change, modRevisionOf, type ReadKey, readKey } from '../gateway/key-value.ts';
 import { keyText, parseKeyText } from '../gateway/visible-text.ts';
+import { Outdated } from '../parts/confirm.tsx';
+import { plural } from '../parts/format.ts';
 import { Dialog, Problem } from '../parts/parts.tsx';
+import { useSeen } from '../parts/use-seen.ts';
 import { writeRefusal } from '../users/write-refusal.ts';
 import { indentJson } from '../values/describe-value.ts';
 import { Difference } from '../values/difference.tsx';
-import type { EditableText } from '../values/editable-text.ts';
+import { type EditableText, editableText, type FormName, formLabels } from '../values/editable-text.ts';
 import type { TextEditorProps } from '../values/text-editor.tsx';
 import { type Draft, draftId, dropDraft, keepDraft } from './drafts.ts';
+import { useNewerChange } from './use-newer-change.ts';
+
+/** What is assumed of a new key. */
+export const notExisting: ReadKey = { keyValue: undefined, revision: 0 };
 
 export interface EditDialogProps {
   /** `undefined` to create a key. */
   readonly name: Bytes | undefined;
   /** The initial text for the name of a new key. */
   readonly prefix?: Bytes;
-  /** The key as last displayed; `undefined` if it does not exist. */
-  readonly current?: KeyValue | undefined;
-  /** The revision at which somebody else has changed the key since `current` was read. */
-  readonly changedAt?: number | undefined;
+  /** The key as the page shows it; `undefined` for a new one. */
+  readonly current?: ReadKey;
   readonly onClose: () => void;
   readonly onWritten: (key: Bytes) => void;
 }
 
 interface EditFormProps extends EditDialogProps {
+  readonly current: ReadKey;
   readonly format: EditableText;
   readonly TextEditor: FunctionComponent<TextEditorProps>;
   readonly initial: Omit<Draft, 'user'>;
@@ -36,27 +42,40 @@ interface EditFormProps extends EditDialogProps {
  * review.
  */
 export function EditForm(props: EditFormProps) {
-  const { name, prefix = noBytes, current, changedAt, onClose, onWritten, format, initial, TextEditor } = props;
+  const { name, prefix = noBytes, current, onClose, onWritten, initial, TextEditor } = props;
   const [draft, setDraft] = useState(initial);
-  const [base, setBase] = useState(current);
+  const [format, setFormat] = useState(props.format);
   const [replacement, setReplacement] = useState<{ readonly text: string }>();
   const [isLeaving, setLeaving] = useState(false);
   const [error, setError] = useState<Error>();
   const [isBusy, setBusy] = useState(false);
-  const { text, typedName, modRevision, isReviewing, isTyped } = draft;
+  const { text, typedName, modRevision, isReviewing } = draft;
   const id = draftId(name);
   const key = name ?? parseKeyText(typedName);
+  const seen = useSeen(current, () => readKey(key), modRevisionOf);
+  const base = seen.state.keyValue;
+  const changedAt = useNewerChange(key, name && seen.state);
+  // A draft may be older than what the page has read.
+  const isOutdated = seen.isOutdated || changedAt !== undefined || modRevision !== modRevisionOf(seen.state);
+  /** Whether the value to replace is one that somebody else has written since the text was begun. */
+  const [overwrites, setOverwrites] = useState(false);
   const mistake = useAfterTyping(async () => format.warning?.(text), text);
   const refusal = useAfterTyping((signal) => writeRefusal([key], signal), keyText(key));
   const reviewed = useMemo(() => (isReviewing ? format.encode(text) : undefined), [isReviewing, text]);
 
-  const update = (changes: Partial<Draft>) => {
+  // Another form replaces the original, which then has what was typed before.
+  const differs = (next: typeof draft, { text: untouched }: EditableText) =>
+    next.text !== untouched ||
+    next.typedName !== keyText(name ?? prefix) ||
+    compareBytes(next.original, current.keyValue?.value ?? noBytes) !== 0;
+  const isTyped = differs(draft, format);
+  const update = (changes: Partial<Draft>, nextFormat = format) => {
     const next = { ...draft, ...changes };
-    next.isTyped = next.text !== format.text || next.typedName !== keyText(name ?? prefix);
     setDraft(next);
+    setFormat(nextFormat);
     setLeaving(false);
     setError(undefined);
-    if (next.isTyped) keepDraft(next);
+    if (differs(next, nextFormat)) keepDraft(next);
     else dropDraft(id);
   };
   const discard = () => {
@@ -70,38 +89,49 @@ export function EditForm(props: EditFormProps) {
     try {
       await task();
     } catch (reason) {
-      setError(reason as Error);
+      if (reason instanceof ConflictError) seen.noteChange();
+      else setError(reason as Error);
     }
     setBusy(false);
   };
-  /** The next review compares with the state that somebody else has left. */
-  const reviewAgainst = (newest: KeyValue | undefined) => {
-    setBase(newest);
-    update({ modRevision: newest?.modRevision ?? 0, isReviewing: true });
-  };
-  /** What a conflict has shown of the key with the former name does not hold for this one. */
+  /** What was shown of the key with the former name does not hold for this one. */
   const rename = (typedName: string) => {
-    setBase(undefined);
+    seen.show(notExisting);
+    setOverwrites(false);
     update({ typedName, modRevision: 0 });
   };
-  const compare = () => attempt(async () => reviewAgainst((await range(key)).keyValues[0]));
+  const compare = () =>
+    attempt(async () => {
+      format.encode(text);
+      const newest = await seen.showNewest();
+      setOverwrites(true);
+      update({ modRevision: modRevisionOf(newest), isReviewing: true });
+    });
+  const editAs = (form: FormName) =>
+    attempt(async () => {
+      const original = format.encode(text);
+      const next = await editableText(original, form);
+      update({ form, original, text: next.text }, next);
+    });
   const submit = (event: Event) => {
     event.preventDefault();
     return attempt(async () => {
       const value = format.encode(text);
-      if (!isReviewing) return update({ isReviewing: true });
-      try {
-        await change({ key, modRevision }, value);
-      } catch (reason) {
-        if (reason instanceof ConflictError) reviewAgainst(reason.current);
-        throw reason;
+      if (!isReviewing) {
+        update({ isReviewing: true });
+        // The review must not say that it creates a key that exists.
+        if (name === undefined) await seen.check();
+        return;
       }
+      await change({ key, modRevision }, value);
       dropDraft(id);
       onWritten(key);
     });
   };
+  const offered = (Object.keys(formLabels) as FormName[]).filter(
+    (form) => form === 'text' || form === 'hex' || form === props.format.form,
+  );
 
-  const newestRevision = changedAt ?? base?.modRevision ?? 0;
   return (
     <Dialog
       title={name === undefined ? 'New key' : `Change ${keyText(name)}`}
@@ -110,18 +140,11 @@ export function EditForm(props: EditFormProps) {
       wide
     >
       <form onSubmit={submit}>
-        {newestRevision > modRevision && !error && (
-          <p class="finding warning" role="status">
-            <span>Somebody else has changed this key, at revision {newestRevision}.</span>
-            <button type="button" class="quiet" onClick={compare}>
-              Compare with that
-            </button>
-          </p>
-        )}
-        {draft.hadLease && base?.lease === undefined && (
-          <p class="finding warning" role="status">
-            Leases are not restored: this key had one, and will not expire.
-          </p>
+        {isOutdated && (
+          <Outdated onShow={compare}>
+            {name === undefined ? 'A key with this name exists.' : 'Somebody else has changed this key.'} Your text has
+            not been written.
+          </Outdated>
         )}
         {refusal !== undefined && (
           <p class="finding warning" role="status">
@@ -133,7 +156,10 @@ export function EditForm(props: EditFormProps) {
             <p>
               {base === undefined
                 ? `This creates ${keyText(key)}.`
-                : `This replaces the value of revision ${base.modRevision}. If somebody else changes the key first, nothing is written.`}
+                : `This replaces the value of revision ${base.modRevision}.`}{' '}
+              <span class="muted">
+                {formLabels[format.form]}: {plural(reviewed.length, 'byte')}.
+              </span>
             </p>
             <Difference before={base?.value ?? noBytes} after={reviewed} />
           </>
@@ -153,8 +179,19 @@ export function EditForm(props: EditFormProps) {
                 />
               </label>
             )}
+            <label class="inline">
+              Edit as
+              <select value={format.form} onChange={(event) => editAs(event.currentTarget.value as FormName)}>
+                {offered.map((form) => (
+                  <option key={form} value={form}>
+                    {formLabels[form]}
+                  </option>
+                ))}
+              </select>
+            </label>
             <TextEditor
-              label={format.label}
+              key={format.form}
+              label={`Value: ${formLabels[format.form]}`}
               text={text}
               replacement={replacement}
               onInput={(changed) => update({ text: changed })}
@@ -184,7 +221,7 @@ export function EditForm(props: EditFormProps) {
           </div>
         ) : (
           <div key="editing" class="actions">
-            {!isReviewing && claimsToBeJson(text) && (
+            {!isReviewing && format.form !== 'hex' && claimsToBeJson(text) && (
               <button
                 type="button"
                 class="quiet left"
@@ -201,8 +238,12 @@ export function EditForm(props: EditFormProps) {
                 Edit
               </button>
             )}
-            <button type="submit" class="primary" disabled={isBusy}>
-              {!isReviewing ? 'Review' : base === undefined ? 'Create' : 'Write'}
+            <button
+              type="submit"
+              class={isReviewing && overwrites && base ? 'danger' : 'primary'}
+              disabled={isBusy || (isReviewing && isOutdated)}
+            >
+              {!isReviewing ? 'Review' : base === undefined ? 'Create' : overwrites ? 'Overwrite' : 'Write'}
             </button>
           </div>
         )}

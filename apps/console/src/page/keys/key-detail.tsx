@@ -1,19 +1,21 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { onlyKey } from '../../paging/key-ranges.ts';
 import { type Bytes, noBytes } from '../gateway/bytes.ts';
-import { change, type KeyValue, range, readsOneMember } from '../gateway/key-value.ts';
+import { type KeyValue, readKey, readsOneMember } from '../gateway/key-value.ts';
 import { keyText } from '../gateway/visible-text.ts';
 import { type Lease, leaseOf } from '../leases/leases.ts';
 import { formatBytes, formatCount, formatDuration, hexId } from '../parts/format.ts';
-import { Confirm, CopyButton, Loading, Problem, RevisionTime } from '../parts/parts.tsx';
+import { CopyButton, Loading, Problem, RevisionTime } from '../parts/parts.tsx';
 import { addressOf, keyToAddress } from '../shell/location.ts';
 import { useAnswer } from '../shell/use-answer.ts';
 import { useInterval } from '../shell/use-interval.ts';
 import { mayWriteKey } from '../users/own-rights.ts';
-import { editableText } from '../values/editable-text.ts';
 import { ValueView } from '../values/value-view.tsx';
-import { keepDraft } from './drafts.ts';
+import { DeleteKeyDialog } from './delete-key-dialog.tsx';
 import { EditDialog } from './edit-dialog.tsx';
 import { HistoryView } from './history-view.tsx';
+import { RenameDialog } from './many/rename-dialog.tsx';
+import { RestoreDialog } from './restore-dialog.tsx';
 import { useNewerChange } from './use-newer-change.ts';
 
 export interface KeyDetailProps {
@@ -21,40 +23,30 @@ export interface KeyDetailProps {
   /** 0 for the latest. */
   readonly revision: number;
   readonly onClose: () => void;
-  /** Called after the key was written or deleted here. */
+  /** Called after the key was written or deleted here, or read again. */
   readonly onChange: () => void;
+  readonly onRenamed: (name: Bytes) => void;
   readonly isEditing: boolean;
   readonly onEdit: (isEditing: boolean) => void;
 }
 
 /** Shows a key with its value, metadata and history. */
-export function KeyDetail({ name, revision, onClose, onChange, isEditing, onEdit }: KeyDetailProps) {
+export function KeyDetail({ name, revision, onClose, onChange, onRenamed, isEditing, onEdit }: KeyDetailProps) {
   const [tab, setTab] = useState<'value' | 'history'>('value');
-  const [isDeleting, setDeleting] = useState(false);
+  /** The open dialog. An earlier version stands for the one that restores it. */
+  const [asked, ask] = useState<'delete' | 'rename' | KeyValue>();
   const heading = useRef<HTMLHeadingElement>(null);
   const answer = useAnswer(
-    (signal) =>
-      range(name, { revision }, { signal }).then(({ keyValues, revision: now }) => ({
-        keyValue: keyValues[0],
-        revision: now,
-      })),
+    (signal) => readKey(name, revision, { signal }),
     [keyText(name), revision, readsOneMember.value],
   );
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
   const { value: found, error, reload } = answer;
   const keyValue = found?.keyValue;
   const changedAt = useNewerChange(name, revision === 0 ? found : undefined);
-  const written = () => {
+  const refresh = () => {
     reload();
     onChange();
-  };
-  const restore = async ({ value: original, lease }: KeyValue) => {
-    const { text } = await editableText(original);
-    const modRevision = keyValue?.modRevision ?? 0;
-    const typedName = keyText(name);
-    const hadLease = lease !== undefined;
-    keepDraft({ key: name, typedName, original, text, modRevision, hadLease, isReviewing: true, isTyped: false });
-    onEdit(true);
   };
   const canEdit = mayWriteKey(name) && revision === 0 && found !== undefined;
   return (
@@ -73,7 +65,7 @@ export function KeyDetail({ name, revision, onClose, onChange, isEditing, onEdit
       {changedAt !== undefined && (
         <p class="finding warning" role="status">
           <span>This key was changed elsewhere at revision {formatCount(changedAt)}.</span>
-          <button type="button" class="quiet" onClick={reload}>
+          <button type="button" class="quiet" onClick={refresh}>
             Show the change
           </button>
         </p>
@@ -89,7 +81,7 @@ export function KeyDetail({ name, revision, onClose, onChange, isEditing, onEdit
               </button>
             ))}
           </fieldset>
-          <button type="button" class="quiet" onClick={reload}>
+          <button type="button" class="quiet" onClick={refresh}>
             Reload
           </button>
           <a class="button" href={addressOf('live', { in: keyToAddress(name) })}>
@@ -100,7 +92,10 @@ export function KeyDetail({ name, revision, onClose, onChange, isEditing, onEdit
               <button type="button" class="quiet" onClick={() => onEdit(true)}>
                 Edit
               </button>
-              <button type="button" class="quiet danger" onClick={() => setDeleting(true)}>
+              <button type="button" class="quiet" onClick={() => ask('rename')}>
+                Rename
+              </button>
+              <button type="button" class="quiet danger" onClick={() => ask('delete')}>
                 Delete
               </button>
             </>
@@ -117,33 +112,32 @@ export function KeyDetail({ name, revision, onClose, onChange, isEditing, onEdit
         <ValueView value={keyValue.value} fileName={keyText(name).split('/').at(-1) || 'value'} />
       )}
       {found && tab === 'history' && (
-        <HistoryView name={name} current={keyValue} onPutBack={canEdit ? restore : undefined} />
+        <HistoryView name={name} current={keyValue} onPutBack={canEdit ? ask : undefined} />
       )}
       {canEdit && isEditing && (
         <EditDialog
           name={name}
-          current={keyValue}
-          changedAt={changedAt}
+          current={found}
           onClose={() => onEdit(false)}
           onWritten={() => {
             onEdit(false);
-            written();
+            refresh();
           }}
         />
       )}
-      {isDeleting && keyValue && (
-        <Confirm
-          title={`Delete ${keyText(name)}?`}
-          action="Delete"
-          isDangerous
-          onClose={() => setDeleting(false)}
-          onConfirm={async () => {
-            await change(keyValue, undefined);
-            written();
-          }}
-        >
-          <p>The history keeps its value until the next compaction, so you can restore it until then.</p>
-        </Confirm>
+      {found && asked === 'delete' && (
+        <DeleteKeyDialog name={name} current={found} onClose={() => ask(undefined)} onWritten={refresh} />
+      )}
+      {asked === 'rename' && (
+        <RenameDialog
+          ranges={[onlyKey(name)]}
+          onClose={() => ask(undefined)}
+          onChange={onChange}
+          onRenamed={(naming) => onRenamed(naming(name))}
+        />
+      )}
+      {found && typeof asked === 'object' && (
+        <RestoreDialog name={name} version={asked} current={found} onClose={() => ask(undefined)} onWritten={refresh} />
       )}
     </article>
   );

@@ -1,6 +1,9 @@
+import { nameMatcher } from '../../matching/name-matcher.ts';
+import type { KeyRange } from '../../paging/read-in-pages.ts';
+import { toBase64 } from '../gateway/bytes.ts';
 import { GatewayError } from '../gateway/call.ts';
 import { type KeyValue, range } from '../gateway/key-value.ts';
-import { watch } from '../gateway/watch.ts';
+import { type WatchEvent, type WatchQuery, watch } from '../gateway/watch.ts';
 
 /** The state of a key from one revision until its next change. */
 export interface Version {
@@ -61,34 +64,63 @@ const laterSilenceMs = 1_500;
  */
 export async function wholeHistory(key: Uint8Array, signal: AbortSignal): Promise<readonly Version[]> {
   const versions: Version[] = [];
-  let startRevision: number | undefined = 1;
-  while (startRevision !== undefined) startRevision = await replay(key, startRevision, versions, signal);
+  await replay({ key }, signal, ({ keyValue, isDelete }) => {
+    versions.push({ revision: keyValue.modRevision, keyValue: isDelete ? undefined : keyValue });
+  });
   return versions.reverse();
 }
 
-/**
- * Collects events from a revision on. If that revision has been compacted, resolves with the first one that is still
- * available.
- */
-async function replay(
-  key: Uint8Array,
-  startRevision: number,
-  versions: Version[],
+/** Number of deleted keys to list. Each needs a request. */
+const deletedMax = 100;
+
+/** Finds the keys with a text in their name that were deleted since the last compaction and are still gone, newest first. */
+export async function findDeleted(
+  text: string,
+  ranges: readonly KeyRange[],
   signal: AbortSignal,
+): Promise<{ readonly deleted: readonly KeyValue[]; readonly isCut: boolean }> {
+  const matches = nameMatcher(text);
+  const found = new Map<string, KeyValue>();
+  let isCut = false;
+  for (const { key, end } of ranges) {
+    await replay({ key, end, onlyDeletions: true }, signal, ({ keyValue }) => {
+      if (!matches(keyValue.key)) return;
+      const name = toBase64(keyValue.key);
+      found.delete(name);
+      found.set(name, keyValue);
+      if (found.size > deletedMax) isCut = found.delete(found.keys().next().value ?? '');
+    });
+  }
+  const deleted: KeyValue[] = [];
+  for (const each of found.values()) {
+    if ((await range(each.key, { keysOnly: true, serializable: true }, { signal })).count === 0) deleted.push(each);
+  }
+  return { deleted: deleted.sort((a, b) => b.modRevision - a.modRevision), isCut };
+}
+
+/** Reports the events between the last compaction and now. */
+async function replay(query: WatchQuery, signal: AbortSignal, onEvent: (event: WatchEvent) => void): Promise<void> {
+  let startRevision: number | undefined = 1;
+  while (startRevision !== undefined) startRevision = await replayFrom({ ...query, startRevision }, signal, onEvent);
+}
+
+/** If the revision to start with has been compacted, resolves with the first one that is still available. */
+async function replayFrom(
+  query: WatchQuery,
+  signal: AbortSignal,
+  onEvent: (event: WatchEvent) => void,
 ): Promise<number | undefined> {
   const silence = new AbortController();
   const endAfter = (ms: number) => window.setTimeout(() => silence.abort(), ms);
   let timer = endAfter(firstSilenceMs);
   try {
-    const watched = watch({ key, startRevision }, AbortSignal.any([signal, silence.signal]));
-    for await (const { events, compactRevision } of watched) {
+    let newest: number | undefined;
+    for await (const { events, compactRevision, revision } of watch(query, AbortSignal.any([signal, silence.signal]))) {
       if (compactRevision !== undefined) return compactRevision;
-      versions.push(
-        ...events.map(({ keyValue, isDelete }) => ({
-          revision: keyValue.modRevision,
-          keyValue: isDelete ? undefined : keyValue,
-        })),
-      );
+      newest ??= revision;
+      for (const event of events) onEvent(event);
+      // Keys that change all the time leave no silence.
+      if ((events.at(-1)?.keyValue.modRevision ?? -1) >= newest) break;
       window.clearTimeout(timer);
       timer = endAfter(laterSilenceMs);
     }

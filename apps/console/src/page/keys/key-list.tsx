@@ -4,6 +4,7 @@ import { Empty, Loading } from '../parts/parts.tsx';
 import { ownRights } from '../users/own-rights.ts';
 import { ReadableLinks } from '../users/readable-links.tsx';
 import { type KeyRange, searchFor } from '../users/readable-ranges.ts';
+import { DeletedKeys } from './deleted-keys.tsx';
 import { KeyRows } from './key-rows.tsx';
 import { KeyTree } from './key-tree.tsx';
 import { chosen } from './many/chosen.ts';
@@ -56,6 +57,7 @@ function Listed({ view, changes, onChange, readable }: ListedProps) {
       ranges={readable ?? everything}
       isLimited={readable !== undefined}
       revision={revision}
+      changes={changes}
       selected={key}
       onSelect={onSelect}
     />
@@ -86,7 +88,7 @@ function Listed({ view, changes, onChange, readable }: ListedProps) {
         </>
       )}
       {text !== undefined ? (
-        <ValueSearch view={view} ranges={ranges} onSelect={onSelect} />
+        <ValueSearch view={view} changes={changes} ranges={ranges} onSelect={onSelect} />
       ) : (
         <KeyRows>
           <KeyTree
@@ -100,6 +102,9 @@ function Listed({ view, changes, onChange, readable }: ListedProps) {
             otherwise={isPart ? isBeginning && matches : <Empty>There are no keys here.</Empty>}
           />
           {(spans.length === 0 || !isBeginning) && !isUnreadable && matches}
+          {isPart && !isUnreadable && revision === 0 && (
+            <DeletedKeys key={`${find} ${changes}`} text={find} ranges={readable ?? everything} onSelect={onSelect} />
+          )}
         </KeyRows>
       )}
     </>

@@ -54,6 +54,7 @@ export function KeysPage() {
             revision={revision}
             onClose={() => show({ ...view, key: undefined })}
             onChange={noteChange}
+            onRenamed={(renamed) => showInstead({ ...view, key: renamed })}
             isEditing={edit === 'key'}
             onEdit={(isEditing) =>
               isEditing ? show({ ...view, edit: 'key' }) : showInstead({ ...view, edit: undefined })

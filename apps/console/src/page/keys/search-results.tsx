@@ -15,14 +15,16 @@ export interface SearchResultsProps {
   readonly isLimited?: boolean;
   /** 0 for the latest. */
   readonly revision: number;
+  /** It searches again when this number changes. */
+  readonly changes: number;
   readonly selected: Bytes | undefined;
   readonly onSelect: (key: Bytes) => void;
 }
 
 /** Lists the keys whose name or value contains a text, while the server is still searching. */
 export function SearchResults(props: SearchResultsProps) {
-  const { place, text, ranges, isLimited = false, revision, selected, onSelect } = props;
-  const { found, searched, total, end, error, stop } = useSearch({ text, in: place, revision }, ranges);
+  const { place, text, ranges, isLimited = false, revision, changes, selected, onSelect } = props;
+  const { found, searched, total, end, error, stop } = useSearch({ text, in: place, revision }, ranges, changes);
   const isSelected = (key: Bytes) => selected !== undefined && compareBytes(selected, key) === 0;
   const words = place === 'names' ? text.split(/\s+/) : [text];
   return (

@@ -1,31 +1,25 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { Bytes } from '../gateway/bytes.ts';
-import { type KeyValue, range } from '../gateway/key-value.ts';
+import { type ReadKey, range } from '../gateway/key-value.ts';
 import { useInterval } from '../shell/use-interval.ts';
 
 /** How often to look, in milliseconds. Each time is a read of one key from one member, without its value. */
 const intervalMs = 2_000;
-
-/** A key as it was read: without a value if it did not exist at that revision. */
-export interface ReadKey {
-  readonly keyValue: KeyValue | undefined;
-  readonly revision: number;
-}
 
 /**
  * The revision at which somebody has changed or deleted a key after it was read. Of a deletion, only a later
  * revision is known. `undefined` as long as the key is as it was, or if `read` is undefined.
  */
 export function useNewerChange(name: Bytes, read: ReadKey | undefined): number | undefined {
-  const [changedAt, setChangedAt] = useState<number>();
-  useEffect(() => setChangedAt(undefined), [read]);
+  // A response may be about a reading that has been replaced meanwhile.
+  const [change, setChange] = useState<{ readonly read: ReadKey; readonly revision: number }>();
   useInterval(async (signal) => {
     if (read === undefined) return;
     const answer = await range(name, { keysOnly: true, serializable: true }, { signal }).catch(() => undefined);
     // The member may be behind the one that was read from.
     if (answer === undefined || answer.revision <= read.revision || signal.aborted) return;
     const now = answer.keyValues[0]?.modRevision;
-    if (now !== read.keyValue?.modRevision) setChangedAt(now ?? answer.revision);
+    if (now !== read.keyValue?.modRevision) setChange({ read, revision: now ?? answer.revision });
   }, intervalMs);
-  return changedAt;
+  return change?.read === read ? change?.revision : undefined;
 }

@@ -25,10 +25,11 @@ const typingMs = 200;
 
 const atFirst: SearchState = { found: [], searched: 0, total: undefined, end: undefined, error: undefined };
 
-/** Searches names or values while a component is shown, and again when the text or the ranges change. */
+/** Searches names or values while a component is shown, and again when one of the arguments changes. */
 export function useSearch(
   query: Omit<SearchRequest, 'ranges'>,
   ranges: readonly KeyRange[],
+  changes: number,
 ): SearchState & { readonly stop: () => void } {
   const [state, setState] = useState(atFirst);
   const [running, setRunning] = useState<AbortController>();
@@ -57,7 +58,7 @@ export function useSearch(
       window.clearTimeout(timer);
       current.abort();
     };
-  }, [question]);
+  }, [question, changes]);
   const stop = () => {
     running?.abort();
     setState((last) => ({ ...last, end: 'stopped' }));

@@ -7,12 +7,14 @@ import { show, type View } from './view.ts';
 
 interface ValueSearchProps {
   readonly view: View;
+  /** It searches again when this number changes. */
+  readonly changes: number;
   readonly ranges: readonly KeyRange[];
   readonly onSelect: (key: Bytes) => void;
 }
 
 /** Looks for a text in the values of the selected keys. */
-export function ValueSearch({ view, ranges, onSelect }: ValueSearchProps) {
+export function ValueSearch({ view, changes, ranges, onSelect }: ValueSearchProps) {
   const { find, text = '', revision, key } = view;
   const search = (event: SubmitEvent) => {
     event.preventDefault();
@@ -47,6 +49,7 @@ export function ValueSearch({ view, ranges, onSelect }: ValueSearchProps) {
             text={text}
             ranges={ranges}
             revision={revision}
+            changes={changes}
             selected={key}
             onSelect={onSelect}
           />

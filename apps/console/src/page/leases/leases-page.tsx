@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks';
-import { call } from '../gateway/call.ts';
 import { keyText } from '../gateway/visible-text.ts';
 import { formatCount, formatDuration, hexId, plural } from '../parts/format.ts';
-import { CardTable, Confirm, Empty, Loading, Problem, RevisionTime } from '../parts/parts.tsx';
+import { CardTable, Empty, Loading, Problem, RevisionTime } from '../parts/parts.tsx';
 import { mayEdit } from '../shell/access.ts';
 import { addressOf, keyToAddress, place } from '../shell/location.ts';
 import { useInterval } from '../shell/use-interval.ts';
 import { mayWriteKey, ownRights } from '../users/own-rights.ts';
 import { type Lease, type LeaseList, listLeases, type Queue, queuesOf } from './leases.ts';
+import { RevokeDialog } from './revoke-dialog.tsx';
 
 const refreshMs = 3_000;
 
@@ -147,22 +147,7 @@ function Leases({ list }: { readonly list: LeaseList }) {
           ))}
         </CardTable>
       )}
-      {revoked && (
-        <Confirm
-          title={`Revoke the lease ${hexId(revoked.id)}?`}
-          action="Revoke"
-          isDangerous
-          onClose={() => setRevoked(undefined)}
-          onConfirm={async () => {
-            await call('lease/revoke', { ID: revoked.id });
-          }}
-        >
-          <p>
-            This deletes {revoked.keys.length === 0 ? 'no keys' : `its ${plural(revoked.keys.length, 'key')} at once`}.
-            Any lock or leadership held with this lease is lost.
-          </p>
-        </Confirm>
-      )}
+      {revoked && <RevokeDialog lease={revoked} onClose={() => setRevoked(undefined)} />}
     </section>
   );
 }

@@ -32,7 +32,7 @@ interface TimeToLiveJson {
 }
 
 /** Fetches a lease with its keys. */
-export async function leaseOf(id: string, signal: AbortSignal): Promise<Lease> {
+export async function leaseOf(id: string, signal?: AbortSignal): Promise<Lease> {
   const {
     TTL = '0',
     grantedTTL = '0',

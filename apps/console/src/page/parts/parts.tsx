@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { timeOfRevision } from '../gateway/revision-clock.ts';
-import { DialogActions } from './dialog-actions.tsx';
 import { formatDuration } from './format.ts';
 
 /** Shows an error, with a button to try again. */
@@ -103,50 +102,35 @@ export function Dialog({ title, children, onClose, onEscape, wide = false }: Dia
     onEscape();
   };
   return (
-    <dialog ref={element} class={wide ? 'wide' : ''} aria-labelledby="dialog-title" onCancel={cancel} onClose={onClose}>
+    <dialog
+      ref={element}
+      class={wide ? 'wide' : ''}
+      aria-labelledby="dialog-title"
+      onCancel={cancel}
+      onClose={onClose}
+      onClickCapture={ignoreSecondClick}
+      onKeyDownCapture={ignoreHeldEnter}
+    >
       <h2 id="dialog-title">{title}</h2>
       {children}
     </dialog>
   );
 }
 
-export interface ConfirmProps {
-  readonly title: string;
-  /** The label of the button that confirms. */
-  readonly action: string;
-  readonly isDangerous?: boolean;
-  readonly children: ComponentChildren;
-  readonly onClose: () => void;
-  /** Receives the form data, if the children contain fields. */
-  readonly onConfirm: (fields: FormData) => Promise<void>;
+/**
+ * A button may have taken the place of the one that was pressed, as *Write* does after *Review*. So the second click of a
+ * double click does nothing in a dialog.
+ */
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail < 2 || !(event.target as Element).closest('button')) return;
+  event.preventDefault();
+  event.stopPropagation();
 }
 
-/** Asks for confirmation before a change. If the change fails, the dialog stays open and shows the error. */
-export function Confirm({ title, action, isDangerous = false, children, onClose, onConfirm }: ConfirmProps) {
-  const [error, setError] = useState<Error>();
-  const [isBusy, setBusy] = useState(false);
-  const submit = async (event: SubmitEvent) => {
+/** The same goes for a key that is held down. */
+function ignoreHeldEnter(event: KeyboardEvent): void {
+  if (event.repeat && event.key === 'Enter' && (event.target as Element).matches('button, input'))
     event.preventDefault();
-    const fields = new FormData(event.currentTarget as HTMLFormElement);
-    setBusy(true);
-    setError(undefined);
-    try {
-      await onConfirm(fields);
-      onClose();
-    } catch (reason) {
-      setError(reason as Error);
-      setBusy(false);
-    }
-  };
-  return (
-    <Dialog title={title} onClose={onClose} onEscape={onClose}>
-      <form onSubmit={submit}>
-        {children}
-        {error && <Problem error={error} />}
-        <DialogActions onClose={onClose} action={action} isDangerous={isDangerous} isDisabled={isBusy} />
-      </form>
-    </Dialog>
-  );
 }
 
 /** Shows how long ago a revision was created, as far as the page knows. */

@@ -4,6 +4,7 @@ import { lostSinceMs } from '../gateway/connection.ts';
 import { endedLogin, needs, session } from '../gateway/session.ts';
 // Drafts must end with a logout on any page.
 import '../keys/drafts.ts';
+import { NoticeView } from '../parts/notice.tsx';
 import { Problem } from '../parts/parts.tsx';
 import { ownRights, useOwnRights } from '../users/own-rights.ts';
 import { mayEdit } from './access.ts';
@@ -79,6 +80,7 @@ export function App() {
       </header>
       <main ref={main} tabIndex={-1} class={`page-${page}`}>
         <LostConnection />
+        <NoticeView />
         <div class={`page ${lostSinceMs.value === undefined ? '' : 'outdated'}`}>
           {needs.value === 'code' ? (
             <CodePage />

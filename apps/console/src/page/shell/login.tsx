@@ -4,8 +4,9 @@ import { enterCode, logIn, logOut } from '../gateway/login.ts';
 import { session } from '../gateway/session.ts';
 import { nameText } from '../gateway/visible-text.ts';
 import { drafts } from '../keys/drafts.ts';
+import { Confirm } from '../parts/confirm.tsx';
 import { plural } from '../parts/format.ts';
-import { Confirm, Problem } from '../parts/parts.tsx';
+import { Problem } from '../parts/parts.tsx';
 
 /** Shown instead of the page while the server requires a login. */
 export function LoginPage() {
@@ -127,6 +128,7 @@ export function SessionMenu() {
           title="Log out?"
           action="Discard and log out"
           isDangerous
+          seen={undefined}
           onClose={() => setAsking(false)}
           onConfirm={async () => logOut()}
         >

@@ -1,7 +1,10 @@
+import { shellWord } from '@quorate/ports/internal';
+import { useState } from 'preact/hooks';
 import { cluster } from '../cluster/cluster-state.ts';
+import { fetchText } from '../gateway/call.ts';
 import { lostSinceMs, msSinceAnswer, noteSilence } from '../gateway/connection.ts';
 import { listMembers, memberList } from '../gateway/members.ts';
-import { nameText } from '../gateway/visible-text.ts';
+import { nameText, visibleText } from '../gateway/visible-text.ts';
 import { formatTime, hexId } from '../parts/format.ts';
 import { servedBy } from './access.ts';
 import { addressOf, place } from './location.ts';
@@ -15,9 +18,20 @@ const silenceMsMax = 3_000;
 
 /** Says when the server of this page no longer responds, and leads to the other members. */
 export function LostConnection() {
+  const [isCommandAlive, setCommandAlive] = useState(false);
   useInterval(async (signal) => {
     if (memberList.value !== undefined && msSinceAnswer() < askMs) return;
     await listMembers({ signal, timeoutMs: silenceMsMax }).catch(() => undefined);
+    if (servedBy === 'command') {
+      // It answers this without the cluster.
+      const asked = fetchText('console/user', { signal, timeoutMs: silenceMsMax });
+      setCommandAlive(
+        await asked.then(
+          () => true,
+          () => false,
+        ),
+      );
+    }
     if (!signal.aborted && msSinceAnswer() > silenceMsMax) noteSilence();
   }, askMs);
   const sinceMs = lostSinceMs.value;
@@ -31,6 +45,16 @@ export function LostConnection() {
     return isOffered && url !== undefined ? [{ name, url: url.replace(/\/$/, '') }] : [];
   });
   const since = sinceMs === 0 ? '' : ` What you see is from ${formatTime(new Date(sinceMs))}.`;
+  if (isCommandAlive) {
+    return (
+      <p class="finding critical" role="alert">
+        <b>No member responds at the endpoints that quoratectl console was given.</b> {since} This page continues when
+        one is back.
+        {others.length > 0 &&
+          ` To use the others, start the command with --endpoints ${visibleText(shellWord(others.map(({ url }) => url).join(',')))}.`}
+      </p>
+    );
+  }
   if (servedBy === 'command') {
     return (
       <p class="finding critical" role="alert">

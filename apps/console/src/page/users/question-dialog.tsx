@@ -1,10 +1,11 @@
 import type { ComponentChildren } from 'preact';
-import { toBase64 } from '../gateway/bytes.ts';
+import { compareBytes, toBase64 } from '../gateway/bytes.ts';
 import { call } from '../gateway/call.ts';
 import { nameText, parseKeyText } from '../gateway/visible-text.ts';
-import { Confirm } from '../parts/parts.tsx';
+import { Confirm } from '../parts/confirm.tsx';
+import { useSeen } from '../parts/use-seen.ts';
 import { describeRange, endFor, kindWords, type Permission, type Role, rootRole } from './permissions.ts';
-import type { Access, User } from './users.ts';
+import { type Access, readAccess, type User } from './users.ts';
 
 /** A change that the user is asked to confirm. */
 export type Question =
@@ -22,13 +23,24 @@ interface QuestionDialogProps {
 }
 
 /** Asks for confirmation before a change to users or roles, and for the details it needs. */
-export function QuestionDialog({ question, access, onClose, onDone }: QuestionDialogProps) {
-  const { title, action, isDangerous = false, content, path, request } = describeQuestion(question, access);
+export function QuestionDialog({ question: asked, access, onClose, onDone }: QuestionDialogProps) {
+  const seen = useSeen(access, readAccess, ({ isEnabled, users, roles }) => [isEnabled, users, roles]);
+  const question = questionIn(seen.state, asked);
+  const {
+    title,
+    action,
+    isDangerous = false,
+    content,
+    path,
+    request,
+  } = describeQuestion(question ?? asked, seen.state);
   return (
     <Confirm
       title={title}
       action={action}
       isDangerous={isDangerous}
+      seen={seen}
+      refusal={question === undefined ? 'This no longer exists.' : undefined}
       onClose={onClose}
       onConfirm={async (fields) => {
         await call(
@@ -41,6 +53,27 @@ export function QuestionDialog({ question, access, onClose, onDone }: QuestionDi
       {content}
     </Confirm>
   );
+}
+
+/** A question about the same user, role or permission in another state; `undefined` if that is gone. */
+function questionIn({ users, roles }: Access, question: Question): Question | undefined {
+  if ('user' in question) {
+    const user = users.find(({ name }) => name === question.user.name);
+    return user && { ...question, user };
+  }
+  if (!('role' in question)) return question;
+  const role = roles.find(({ name }) => name === question.role.name);
+  if (role === undefined || question.kind !== 'revoke-permission') return role && { ...question, role };
+  const permission = permissionFor(role, question.permission);
+  return permission && { ...question, role, permission };
+}
+
+function permissionFor({ permissions }: Role, { key, end }: Pick<Permission, 'key' | 'end'>): Permission | undefined {
+  return permissions.find((each) => compareBytes(each.key, key) === 0 && compareBytes(each.end, end) === 0);
+}
+
+function namesOf(names: readonly string[]): string {
+  return names.map(nameText).join(', ') || 'none';
 }
 
 interface QuestionDescription {
@@ -106,7 +139,7 @@ function describeQuestion(question: Question, access: Access): QuestionDescripti
         title: `Delete the user ${nameText(question.user.name)}?`,
         action: 'Delete',
         isDangerous: true,
-        content: <p>The user is logged out everywhere immediately.</p>,
+        content: <p>The user is logged out everywhere immediately. Roles: {namesOf(question.user.roles)}.</p>,
         path: 'auth/user/delete',
         request: () => ({ name: question.user.name }),
       };
@@ -132,7 +165,12 @@ function describeQuestion(question: Question, access: Access): QuestionDescripti
         title: `Delete the role ${nameText(question.role.name)}?`,
         action: 'Delete',
         isDangerous: true,
-        content: <p>All users who have this role lose it.</p>,
+        content: (
+          <p>
+            Users who lose it:{' '}
+            {namesOf(access.users.filter(({ roles }) => roles.includes(question.role.name)).map(({ name }) => name))}.
+          </p>
+        ),
         path: 'auth/role/delete',
         request: () => ({ role: question.role.name }),
       };
@@ -165,15 +203,13 @@ function describeQuestion(question: Question, access: Access): QuestionDescripti
 }
 
 function permissionRequest(role: Role, field: (name: string) => string): object {
-  const key = parseKeyText(field('key'));
-  return {
-    name: role.name,
-    perm: {
-      permType: field('kind'),
-      key: toBase64(key.length === 0 ? Uint8Array.of(0) : key),
-      range_end: toBase64(endFor(field('scope'), key)),
-    },
-  };
+  const typed = parseKeyText(field('key'));
+  const key = typed.length === 0 ? Uint8Array.of(0) : typed;
+  const end = endFor(field('scope'), typed);
+  // The server replaces a permission for the same keys, but a grant must take nothing away.
+  const held = permissionFor(role, { key, end })?.kind ?? field('kind');
+  const permType = held === field('kind') ? held : 'READWRITE';
+  return { name: role.name, perm: { permType, key: toBase64(key), range_end: toBase64(end) } };
 }
 
 function PermissionFields() {

@@ -4,14 +4,23 @@ import { nameText } from '../gateway/visible-text.ts';
 import { CardTable, Empty, Loading, Problem } from '../parts/parts.tsx';
 import { mayEdit } from '../shell/access.ts';
 import { useAnswer } from '../shell/use-answer.ts';
+import { useInterval } from '../shell/use-interval.ts';
 import { AccessCheck } from './access-check.tsx';
 import { describeRange, kindWords, rootRole } from './permissions.ts';
 import { type Question, QuestionDialog } from './question-dialog.tsx';
-import { type Access, readAccess } from './users.ts';
+import { type Access, readAccess, readAuthStatus } from './users.ts';
+
+/** How often to ask whether users or roles have changed, in milliseconds. */
+const refreshMs = 3_000;
 
 export function UsersPage() {
   const { value: access, error, reload } = useAnswer(readAccess, []);
   const [question, ask] = useState<Question>();
+  useInterval(async (signal) => {
+    if (access === undefined) return;
+    const { isEnabled, revision } = await readAuthStatus(signal);
+    if (isEnabled !== undefined && (isEnabled !== access.isEnabled || revision !== access.revision)) reload();
+  }, refreshMs);
   if (error) return <Problem error={error} onRetry={reload} />;
   if (access === undefined) return <Loading what="users" />;
   return (

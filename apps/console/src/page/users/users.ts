@@ -11,6 +11,8 @@ export interface User {
 export interface Access {
   /** `undefined` with etcd 3.4, which does not report it. */
   readonly isEnabled: boolean | undefined;
+  /** Grows with every change to users and roles. `undefined` if the server does not tell. */
+  readonly revision: string | undefined;
   readonly users: readonly User[];
   readonly roles: readonly Role[];
   /** Only root can see all users. Others only see themselves. */
@@ -18,18 +20,15 @@ export interface Access {
 }
 
 /** Reads users and roles, as far as the logged-in user may see them. */
-export async function readAccess(signal: AbortSignal): Promise<Access> {
-  const isEnabled = await call<{ enabled?: boolean }>('auth/status', {}, { signal }).then(
-    ({ enabled = false }) => enabled,
-    () => undefined,
-  );
+export async function readAccess(signal?: AbortSignal): Promise<Access> {
+  const status = await readAuthStatus(signal);
   try {
     const [{ users = [] }, { roles = [] }] = await Promise.all([
       call<{ users?: readonly string[] }>('auth/user/list', {}, { signal }),
       call<{ roles?: readonly string[] }>('auth/role/list', {}, { signal }),
     ]);
     return {
-      isEnabled,
+      ...status,
       isComplete: true,
       users: await Promise.all(users.map((name) => readUser(name, signal))),
       roles: await Promise.all(roles.map((name) => readRole(name, signal))),
@@ -40,8 +39,15 @@ export async function readAccess(signal: AbortSignal): Promise<Access> {
     if (name === undefined) throw error;
     const user = await readUser(name, signal);
     const roles = await Promise.all(user.roles.map((role) => readRole(role, signal)));
-    return { isEnabled, isComplete: false, users: [user], roles };
+    return { ...status, isComplete: false, users: [user], roles };
   }
+}
+
+export function readAuthStatus(signal?: AbortSignal): Promise<Pick<Access, 'isEnabled' | 'revision'>> {
+  return call<{ enabled?: boolean; authRevision?: string }>('auth/status', {}, { signal }).then(
+    ({ enabled = false, authRevision }) => ({ isEnabled: enabled, revision: authRevision }),
+    () => ({ isEnabled: undefined, revision: undefined }),
+  );
 }
 
 export async function readUser(name: string, signal?: AbortSignal): Promise<User> {

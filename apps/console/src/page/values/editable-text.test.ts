@@ -23,9 +23,18 @@ it('JSON without spaces is edited in lines, and stored without spaces', async ()
   expect(encode('{ "a": ')).toEqual(utf8('{ "a": '));
 });
 
-it('text that is no hexadecimal is refused', async () => {
+it('text with Windows line endings is edited as text', async () => {
+  const { text, encode } = await editableText(utf8('8080\r\n'));
+  expect([text, encode('9090\n')]).toEqual(['8080\n', utf8('9090\r\n')]);
+  expect((await editableText(utf8('a\r\nb\n'))).form).toBe('hex');
+});
+
+it('hexadecimal digits must come in separate pairs, so that no number passes for bytes', async () => {
   const { encode } = await editableText(Uint8Array.of(0xff));
-  expect(() => encode('f')).toThrow('Enter pairs of hexadecimal digits.');
+  for (const text of ['f', '9090', '9 0', 'zz'])
+    expect(() => encode(text)).toThrow('Enter pairs of hexadecimal digits');
+  expect(encode(' 90\n0A ')).toEqual(Uint8Array.of(0x90, 0x0a));
+  await expect(editableText(Uint8Array.of(0xff), 'text')).rejects.toThrow('cannot be edited as “Text”');
 });
 
 it('an encrypted Kubernetes object is refused', async () => {

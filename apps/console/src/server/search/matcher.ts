@@ -1,3 +1,5 @@
+import { nameMatcher } from '../../matching/name-matcher.ts';
+import { parseKeyText } from '../../matching/typed-key.ts';
 import type { SearchProgress, SearchRequest } from './search-messages.ts';
 
 type Match = SearchProgress['matches'][number];
@@ -8,23 +10,23 @@ const excerptContext = 40;
 
 /**
  * Returns a function that says whether a key matches. Case does not matter. A name matches if it contains every
- * word of the text, and a value if it contains the text as it is.
+ * word of the text, and a value if it contains the text as it is. Both may be written with escapes.
  */
 export function matcher({
   text,
   in: place,
 }: Pick<SearchRequest, 'text' | 'in'>): (each: Candidate) => Match | undefined {
-  const wanted = text.toLowerCase();
   if (place === 'names') {
-    const words = wanted.split(/\s+/).filter((word) => word !== '');
-    return ({ key }) => {
-      const name = textOf(key).toLowerCase();
-      return words.every((word) => name.includes(word)) ? { key: toBase64(key) } : undefined;
-    };
+    const matches = nameMatcher(text);
+    return ({ key }) => (matches(key) ? { key: toBase64(key) } : undefined);
   }
+  const wanted = text.toLowerCase();
+  const escaped = text.includes('\\') ? viewOf(parseKeyText(text)) : undefined;
   return ({ key, value }) => {
     const content = textOf(value);
-    const at = content.toLowerCase().indexOf(wanted);
+    let at = content.toLowerCase().indexOf(wanted);
+    const offset = at < 0 && escaped !== undefined ? viewOf(value).indexOf(escaped) : -1;
+    if (offset >= 0) at = textOf(value.subarray(0, offset)).length;
     if (at < 0) return undefined;
     const excerpt = content.slice(Math.max(0, at - excerptContext), at + wanted.length + excerptContext);
     return { key: toBase64(key), excerpt };

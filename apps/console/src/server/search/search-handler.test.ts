@@ -54,6 +54,15 @@ async function search(server: GrpcServer, body: Partial<SearchRequest>, token = 
   };
 }
 
+it('finds what the page shows as an escape', async () => {
+  const server = serverOf({ '/a ': 'plain', '/a\u202eb': 'red \x1b[31m', '/a\\x20': 'a \\x1b as text', '/ab': '' });
+  const found = async (text: string, place: 'names' | 'values') => (await search(server, { text, in: place })).keys;
+  expect(await found('a\\x20', 'names')).toEqual(['/a ']);
+  expect(await found('\\\\x20', 'names')).toEqual(['/a\\x20']);
+  expect(await found('\\u{202E}', 'names')).toEqual(['/a\u202eb']);
+  expect(await found('\\x1b', 'values')).toEqual(['/a\\x20', '/a\u202eb']);
+});
+
 it('finds every word of a text anywhere in the names', async () => {
   const others = Object.fromEntries(Array.from({ length: 3_000 }, (_, i) => [`/pods/${i}`, '']));
   const server = serverOf({ ...others, '/shop/Checkout': '', '/shop/cart': '', '/other/checkout': '' });

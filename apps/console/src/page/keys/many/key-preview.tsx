@@ -3,7 +3,7 @@ import { plural } from '../../parts/format.ts';
 import type { Overview } from './use-overview.ts';
 
 /** Names the keys that an action affects, or the first of them. */
-export function KeyPreview({ overview: { count, keys } }: { readonly overview: Overview }) {
+export function KeyPreview({ overview: { count, keys } }: { readonly overview: Pick<Overview, 'count' | 'keys'> }) {
   const rest = count - keys.length;
   return (
     <section class="code key-preview" tabIndex={0} aria-label="Affected keys">

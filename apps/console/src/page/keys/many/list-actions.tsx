@@ -7,6 +7,9 @@ import { CopyDialog } from './copy-dialog.tsx';
 import { DeleteDialog } from './delete-dialog.tsx';
 import { ExportDialog } from './export-dialog.tsx';
 import { ImportDialog } from './import-dialog.tsx';
+import { RenameDialog } from './rename-dialog.tsx';
+
+type ActionKind = 'copy' | 'rename' | 'delete' | 'export' | 'import';
 
 interface ListActionsProps {
   /** 0 for the latest. */
@@ -20,12 +23,12 @@ interface ListActionsProps {
 export function ListActions({ revision, onSearchValues, onChange }: ListActionsProps) {
   /** The open dialog, with the keys that were chosen when it was opened. */
   const [action, setAction] = useState<{
-    readonly kind: 'copy' | 'delete' | 'export' | 'import';
+    readonly kind: ActionKind;
     readonly ranges: readonly KeyRange[];
   }>();
   const close = () => setAction(undefined);
   const picked = chosen.value;
-  const open = (kind: 'copy' | 'delete' | 'export' | 'import') => setAction({ kind, ranges: picked ?? [] });
+  const open = (kind: ActionKind) => setAction({ kind, ranges: picked ?? [] });
   const afterDelete = () => {
     chosen.value = [];
     onChange();
@@ -73,6 +76,14 @@ export function ListActions({ revision, onSearchValues, onChange }: ListActionsP
           </button>
           <button
             type="button"
+            class="quiet"
+            disabled={isNone || !picked.every(mayWrite)}
+            onClick={() => open('rename')}
+          >
+            Rename
+          </button>
+          <button
+            type="button"
             class="quiet danger"
             disabled={isNone || !picked.every(mayWrite)}
             onClick={() => open('delete')}
@@ -92,6 +103,7 @@ export function ListActions({ revision, onSearchValues, onChange }: ListActionsP
       </button>
       {action?.kind === 'export' && <ExportDialog ranges={action.ranges} revision={revision} onClose={close} />}
       {action?.kind === 'copy' && <CopyDialog ranges={action.ranges} onClose={close} onChange={onChange} />}
+      {action?.kind === 'rename' && <RenameDialog ranges={action.ranges} onClose={close} onChange={afterDelete} />}
       {action?.kind === 'delete' && <DeleteDialog ranges={action.ranges} onClose={close} onChange={afterDelete} />}
     </div>
   );

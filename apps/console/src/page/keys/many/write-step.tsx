@@ -11,21 +11,30 @@ import { useJob } from './use-job.ts';
 /** Number of keys whose names are shown. */
 const shownMax = 100;
 
-const marks = { added: '+', replaced: '~', equal: '=' };
+const marks = { added: '+', replaced: '~', equal: '=', ended: '!' };
 
 /** What writing some entries would do. */
 interface Plan {
   readonly added: number;
   readonly replaced: number;
   readonly equal: number;
+  /** Keys that are left out, because their lease has ended. */
+  readonly ended: number;
+  /** Keys that get a lease. */
+  readonly leased: number;
   /** The first names, each with a mark for what happens to it. */
   readonly lines: readonly string[];
   /** For each entry, once all are compared. Values are not kept, because they may be too many. */
   readonly preview: readonly Comparison[];
-  readonly warnings: readonly string[];
 }
 
-const nothing: Plan = { added: 0, replaced: 0, equal: 0, lines: [], preview: [], warnings: [] };
+const nothing: Plan = { added: 0, replaced: 0, equal: 0, ended: 0, leased: 0, lines: [], preview: [] };
+
+function kindOf({ isLeftOut, isSame, modRevision }: Comparison): keyof typeof marks {
+  if (isLeftOut) return 'ended';
+  if (isSame) return 'equal';
+  return modRevision > 0 ? 'replaced' : 'added';
+}
 
 interface WriteStepProps {
   /** Reads the entries. Called once to show what would happen, and again to write. Both times must yield the same. */
@@ -38,6 +47,7 @@ interface WriteStepProps {
 export function WriteStep({ entries, onClose, onChange }: WriteStepProps) {
   const [plan, setPlan] = useState(nothing);
   const [replaces, setReplaces] = useState(false);
+  const [withoutLeases, setWithoutLeases] = useState(false);
   const planning = useJob();
   const writing = useJob();
   useEffect(() => {
@@ -45,7 +55,7 @@ export function WriteStep({ entries, onClose, onChange }: WriteStepProps) {
       const { planImport } = await import('@quorate/browsing/internal');
       const { inBatches } = await import('./write-entries.ts');
       const [preview, lines]: [Comparison[], string[]] = [[], []];
-      const counts = { added: 0, replaced: 0, equal: 0 };
+      const counts = { added: 0, replaced: 0, equal: 0, ended: 0, leased: 0 };
       for await (const part of entries(signal)) {
         for (const batch of inBatches(part)) {
           const refusal = await writeRefusal(
@@ -53,23 +63,21 @@ export function WriteStep({ entries, onClose, onChange }: WriteStepProps) {
             signal,
           );
           if (refusal !== undefined) throw new Error(refusal);
-          for (const { key, value: _, ...comparison } of await planImport(gatewayStore(signal), batch)) {
-            const kind = comparison.isSame ? 'equal' : comparison.modRevision > 0 ? 'replaced' : 'added';
+          for (const { key, value: _, ...comparison } of await planImport(gatewayStore(signal), batch, withoutLeases)) {
+            const kind = kindOf(comparison);
             preview.push(comparison);
-            if (comparison.isLeftOut) continue;
             counts[kind]++;
+            if (comparison.lease && (kind === 'added' || kind === 'replaced')) counts.leased++;
             if (lines.length < shownMax) lines.push(`${marks[kind]} ${keyText(key)}`);
           }
           setPlan({ ...nothing, ...counts, lines });
           report(preview.length);
         }
       }
-      const leftOut = preview.filter(({ isLeftOut }) => isLeftOut).length;
-      const warnings = leftOut > 0 ? [`Left out: ${plural(leftOut, 'key')} whose lease has ended.`] : [];
-      setPlan({ ...counts, lines, preview, warnings });
+      setPlan({ ...counts, lines, preview });
     });
-  }, []);
-  const { added, replaced, equal, lines, preview, warnings } = plan;
+  }, [withoutLeases]);
+  const { added, replaced, equal, ended, leased, lines, preview } = plan;
   const total = added + (replaces ? replaced : 0);
   const write = async (event: Event) => {
     event.preventDefault();
@@ -82,32 +90,42 @@ export function WriteStep({ entries, onClose, onChange }: WriteStepProps) {
     });
     onChange();
   };
-  const isPlanned = planning.state === 'done';
+  const isPlanned = planning.state === 'done' && preview.length > 0;
   return (
     <form onSubmit={write}>
       {!isPlanned && <JobProgress job={planning} verb="Compared" total={undefined} />}
-      {warnings.map((text) => (
-        <p key={text} class="finding warning">
-          {text}
-        </p>
-      ))}
       {writing.state === 'waiting' && lines.length > 0 && (
         <>
           <p>
             {plural(added, 'key')} would be new (+).{' '}
-            {replaced > 0 && `${plural(replaced, 'key exists', 'keys exist')} with another value (~). `}
-            {equal > 0 && `${plural(equal, 'key is', 'keys are')} already as wanted (=).`}
+            {replaced > 0 && `${plural(replaced, 'key exists', 'keys exist')} with another value or lease (~). `}
+            {equal > 0 && `${plural(equal, 'key is', 'keys are')} already as wanted (=). `}
+            {ended > 0 && `${plural(ended, 'key is', 'keys are')} left out, because the lease has ended (!). `}
+            {leased > 0 && `${plural(leased, 'key gets its lease', 'keys get their leases')}, and will expire.`}
           </p>
           <section class="code key-preview" tabIndex={0} aria-label="Affected keys">
             {lines.join('\n')}
-            {added + replaced + equal > lines.length && '\n…'}
+            {added + replaced + equal + ended > lines.length && '\n…'}
           </section>
         </>
       )}
       {writing.state === 'waiting' && replaced > 0 && (
         <label class="inline">
           <input type="checkbox" checked={replaces} onChange={(event) => setReplaces(event.currentTarget.checked)} />
-          Replace the values of {plural(replaced, 'existing key')}
+          Replace {plural(replaced, 'existing key')}
+        </label>
+      )}
+      {writing.state === 'waiting' && (ended > 0 || withoutLeases) && (
+        <label class="inline">
+          <input
+            type="checkbox"
+            checked={withoutLeases}
+            onChange={() => {
+              setPlan({ ...plan, preview: [] });
+              setWithoutLeases(!withoutLeases);
+            }}
+          />
+          Write keys whose lease has ended as permanent keys
         </label>
       )}
       <JobProgress job={writing} verb="Wrote" total={total} />
