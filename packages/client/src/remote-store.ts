@@ -2,6 +2,7 @@ import type { Cache, CacheOptions } from './cache/cache.ts';
 import { WatchedCache } from './cache/watched-cache.ts';
 import { createElection } from './election/create-election.ts';
 import type { Election } from './election/election.ts';
+import { refuseUnknown } from './known-options.ts';
 import { type BytesLike, toBytes } from './kv/bytes.ts';
 import type { KeySelector } from './kv/key-range.ts';
 import { createKv, type Kv } from './kv/kv.ts';
@@ -49,11 +50,13 @@ export class RemoteStore implements Store {
   }
 
   watch(selector: KeySelector, options: WatchOptions = {}): Watcher {
+    refuseUnknown('watch', options, 'watch');
     return new ResumingWatcher(this.#calls.context, this.#calls.watch, this.#calls.kv, selector, options);
   }
 
-  session(options: SessionOptions = {}): Promise<Session> {
-    return createSession(this.leases, options);
+  async session(options: SessionOptions = {}): Promise<Session> {
+    refuseUnknown('session', options, 'session');
+    return await createSession(this.leases, options);
   }
 
   mutex(name: BytesLike): Mutex {
@@ -64,15 +67,18 @@ export class RemoteStore implements Store {
     return createElection(this, name);
   }
 
-  stm<T>(work: StmWork<T>, options: StmOptions = {}): Promise<StmResult<T>> {
-    return runStm(this.#calls.context, this.kv, work, options);
+  async stm<T>(work: StmWork<T>, options: StmOptions = {}): Promise<StmResult<T>> {
+    refuseUnknown('stm', options, 'stm');
+    return await runStm(this.#calls.context, this.kv, work, options);
   }
 
   cache(selector: KeySelector, options: CacheOptions = {}): Cache {
+    refuseUnknown('cache', options, 'cache');
     return new WatchedCache(this, selector, options);
   }
 
   mirror(options: MirrorOptions = {}): Mirror {
+    refuseUnknown('mirror', options, 'mirror');
     return createMirror(this, options);
   }
 
@@ -86,8 +92,9 @@ export class RemoteStore implements Store {
     });
   }
 
-  leasing(start: BytesLike, options: SessionOptions = {}): Promise<Leasing> {
-    return createLeasing(this, this.#calls.kv, start, options);
+  async leasing(start: BytesLike, options: SessionOptions = {}): Promise<Leasing> {
+    refuseUnknown('leasing', options, 'session');
+    return await createLeasing(this, this.#calls.kv, start, options);
   }
 
   ordered(): Store {

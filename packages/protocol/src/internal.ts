@@ -30,6 +30,7 @@ export {
 } from './key-sections.ts';
 export { decodeLongList, encodeLongList } from './long-list.ts';
 export { type KeyUse, keysOfTxn, type MethodRow, methodRows, rowFor, rowOf, type TxnPath } from './method-table.ts';
+export { type OptionNames, optionProblem } from './option-problem.ts';
 export {
   announcedLogEnd,
   type LogEnd,

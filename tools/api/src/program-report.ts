@@ -31,7 +31,7 @@ function commandsBelow(command: CommandSpec, words: string): readonly string[] {
 }
 
 async function metricNames(): Promise<readonly string[]> {
-  await using member = await startMember();
+  await using member = await startMember({ inMemory: true });
   const text = await (await fetch(new URL('/metrics', member.clientUrl))).text();
   // Those of the garbage collector are missing until it has run.
   return [...text.matchAll(/^# TYPE (?!quorate_gc_)(.*)$/gm)].map(([, metric]) => `metric ${metric}`).sort();

@@ -36,7 +36,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const greet = (server: string, client: string) => `import { startMember } from '${server}';
 import { EtcdClient } from '${client}';
 
-const member = await startMember();
+const member = await startMember({ inMemory: true });
 const client = new EtcdClient({ endpoints: member.clientUrl });
 await client.kv.put('greeting', 'hello');
 console.log(await client.kv.getText('greeting'));

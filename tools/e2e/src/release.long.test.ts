@@ -44,7 +44,7 @@ describe.each(nodes)('on Node %s', (node) => {
 const { startMember } = require('@quorate/server');
 require('@quorate/client/testing');
 (async () => {
-  const server = await startMember();
+  const server = await startMember({ inMemory: true });
   const client = new EtcdClient({ endpoints: server.clientUrl });
   const watcher = client.watch(prefix('common/'));
   watcher.on('put', () => {});
@@ -115,7 +115,7 @@ for (const node of hasManyCases || process.env.QUORATE_PACKAGES ? nodes : nodes.
 }
 
 it('a Node that is too old is told which one is needed', async () => {
-  project.write('embed.mjs', `await (await import('@quorate/server')).startMember();`);
+  project.write('embed.mjs', `await (await import('@quorate/server')).startMember({ inMemory: true });`);
   for (const name of ['node_modules/.bin/quorate', 'node_modules/.bin/quoratectl', 'embed.mjs']) {
     const output = expect.stringMatching(/needs Node(\.js)? 22\.15 or newer.*22\.0\.0/);
     expect(await project.run(name, 'unsupported')).toEqual({ exitCode: 1, output });

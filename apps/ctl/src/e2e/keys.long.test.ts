@@ -186,6 +186,8 @@ it('starts at the keys that a user may read', async () => {
   await using client = new EtcdClient({ endpoints: member.endpoint });
   for (const key of ['/app/one/x', '/app/two/y', '/app/two/z', '/motd', '/z']) await client.kv.put(key, 'x');
   expect((await run(['tree', '/app'])).stdout).toBe('/app/\n├── one/\n│   └── x\n└── two/\n    ├── y\n    └── z\n');
+  const { revision } = await client.kv.range('/motd');
+  await client.kv.put('/app/one/x', 'changed');
   await client.auth.roles.add('team');
   await client.auth.roles.grantPermission('team', 'read', prefix('/app/two/'));
   await client.auth.roles.grantPermission('team', 'readwrite', '/motd');
@@ -196,6 +198,8 @@ it('starts at the keys that a user may read', async () => {
   await client.auth.enable();
   const { stdout, stderr } = await run(['--user', 'dev:d', 'tree', '--separator', '//']);
   const difference = await run(['--user', 'dev:d', 'diff', '/app', '/motd', '--keys-only']);
+  const since = (start: string) => run(['--user', 'dev:d', 'diff', start, `--rev=${revision}`, '--exit-code']);
+  const [partly, fully] = [await since('/app/'), await since('/app/two/')];
   const refused = await run(['--user', 'dev:d', 'tree', '/z']);
   const completed = await run(['__complete', '--', '--endpoints', member.endpoint, '--user', 'dev:d', 'get', '/app/']);
   await run(['--user', 'root:r', 'auth', 'disable']);
@@ -203,7 +207,10 @@ it('starts at the keys that a user may read', async () => {
     '.\n├── /app/two/y\n├── /app/two/z\n└── /motd\n',
     'These are only the keys that dev may read.\n',
   ]);
-  expect(difference.stdout).toBe('created /motd\ndeleted /app/two/y\ndeleted /app/two/z\n');
+  // No name can be read on both sides, so none is known to be missing.
+  expect(difference).toMatchObject({ stdout: '', stderr: 'These are only the keys that dev may read.\n' });
+  expect(partly).toMatchObject({ code: 1, stderr: expect.stringContaining('may not read could differ') });
+  expect(fully).toMatchObject({ code: 0, stderr: '' });
   expect(refused.stderr).toContain('permission denied');
   expect(completed.stdout).toBe('/app/two/\t\n');
 });

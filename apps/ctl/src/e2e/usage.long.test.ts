@@ -92,7 +92,7 @@ it('a member, its snapshot and etcd give the same counts, and a user sees only r
 
 // etcd 3.6 shows its status, with its size, only to administrators.
 it.each(['3.6', '3.7'] as const)(
-  'reads a large etcd %s in a snapshot, and warns if it cannot',
+  'reads a large etcd %s in a snapshot, and refuses to stall it if it cannot',
   async (release) => {
     const flags = ['--bcrypt-cost=4', '--unsafe-no-fsync'];
     await using etcd = await MemberProcess.single({ kind: 'etcd', program: [realEtcdProgram('etcd', release)], flags });
@@ -111,16 +111,29 @@ it.each(['3.6', '3.7'] as const)(
     await client.kv.put('/registry/pods/a', 'x');
     expect((await run(etcd, 'tree', '/registry')).stdout).toMatch(/^\/registry\/\n.*pods.*a\n$/s);
     expect(await (await fetch(`${etcd.endpoint}/metrics`)).text()).toMatch(/^etcd_debugging_mvcc_events_total 0$/m);
-    const warning = (reason: string) => ({ code: 0, stderr: expect.stringMatching(`Warning: .*MiB.*${reason}`) });
-    for (const name of ['usage', 'tree']) expect(await run(proxy, name)).toMatchObject(warning('namespace'));
-    expect(await counts(proxy)).toMatchObject({ total: { keys: 1, prefixes: [{ name: 'own/' }] } });
+    const refusal = (reason: string) => ({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringMatching(new RegExp(`^Error: .*MiB.*${reason}.*--allow-stall`, 's')),
+    });
+    for (const name of ['usage', 'tree']) expect(await run(proxy, name)).toMatchObject(refusal('namespace'));
+    await client.kv.put('jobs/again', 'a');
+    await client.kv.delete('jobs/again');
+    await client.kv.put('jobs/again', 'b');
+    await client.kv.put('jobs/again', 'c');
     await addReader(etcd);
     const ann = '--user=ann:secret';
     expect(await run(etcd, 'tree', ann)).toMatchObject({ code: 0, stdout: expect.stringContaining('state') });
-    expect(await run(etcd, 'usage', ann)).toMatchObject(warning('role root'));
-    expect(await counts(etcd, ann)).toMatchObject({ isPartial: true, total: { keys: 1 } });
-    const read = { ...warning('role root'), stdout: 'revision 72: version 1\nx\n' };
-    expect(await run(etcd, 'history', 'jobs/own/state', ann)).toMatchObject(read);
+    expect(await run(etcd, 'usage', ann)).toMatchObject(refusal('role root'));
+    expect(await run(etcd, 'history', 'jobs/again', ann)).toMatchObject(refusal('role root.*--limit 2 '));
+    const latest = { code: 0, stdout: 'revision 79: version 1\nb\nrevision 80: version 2\nc\n' };
+    expect(await run(etcd, 'history', 'jobs/again', '--limit=2', ann)).toMatchObject(latest);
+    expect(await (await fetch(`${etcd.endpoint}/metrics`)).text()).toMatch(/^etcd_debugging_mvcc_events_total 0$/m);
+    expect((await run(etcd, 'history', 'jobs/again', '--allow-stall', ann)).stdout).toContain('78: deleted');
+    expect(await counts(etcd, ann, '--allow-stall')).toMatchObject({ isPartial: true, total: { keys: 2 } });
+    expect(await counts(proxy, '--user=root:secret', '--allow-stall')).toMatchObject({ total: { keys: 2 } });
+    await run(etcd, 'compaction', '79', '--user=root:secret');
+    expect(await run(etcd, 'history', 'jobs/again', ann)).toMatchObject(latest);
   },
   120_000,
 );

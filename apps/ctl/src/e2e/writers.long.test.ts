@@ -348,6 +348,20 @@ it.each([
   expect(await runTool('ours', tool, args, { stdin: 'input' })).toMatchObject({ stdout: Buffer.from(stdout) });
 });
 
+it('a mirror that is started again does not keep a key that was deleted meanwhile', async () => {
+  await putAll(['source/a', 'copy/a', 'copy/b']);
+  const line = `make-mirror ${member.endpoint} --prefix source/ --dest-prefix copy/`;
+  const stderr = expect.stringMatching(/^Error: .* such as copy\/b. Add --extra-keys=delete/);
+  expect(await run(line)).toMatchObject({ code: 1, stderr });
+  const stop = new AbortController();
+  const mirroring = run(`${line} --extra-keys=delete`, member.endpoint, stop.signal);
+  await expect
+    .poll(async () => (await client.kv.range(prefix('copy/'))).kvs.map(({ key }) => text(key)))
+    .toEqual(['copy/a']);
+  stop.abort('SIGINT');
+  await mirroring;
+});
+
 it('history --restore writes the lease that the key had, and refuses if that has ended', async () => {
   const [lease, other] = [await client.leases.grant(3600), await client.leases.grant(3600)];
   const permanent = await client.kv.put('leased', 'old');
@@ -460,10 +474,11 @@ describe('with rights on a prefix', () => {
     expect((await run('get red/leased -w json --user red:a')).stdout).toContain('"lease"');
   });
 
-  it('a mirror needs no right to read its destination', async () => {
+  it('a mirror that keeps extra keys needs no right to read its destination', async () => {
     const stop = new AbortController();
     const line = `make-mirror ${member.endpoint} --prefix from/ --dest-prefix to/ --user red:a --dest-user red:a`;
-    const mirroring = run(line, member.endpoint, stop.signal);
+    expect(await run(line)).toMatchObject({ code: 1, stderr: expect.stringMatching(/be read.*--extra-keys=keep/) });
+    const mirroring = run(`${line} --extra-keys keep`, member.endpoint, stop.signal);
     await expect.poll(async () => (await run('get --prefix to/ --user root:a')).stdout).toContain('to/105');
     stop.abort('SIGINT');
     expect((await mirroring).code).toBe(0);

@@ -17,7 +17,7 @@ async function auditOf(
   const path = join(folder, 'audit.jsonl');
   try {
     {
-      await using member = await startMember({ flags: { 'audit-log': path, 'bcrypt-cost': '4' } });
+      await using member = await startMember({ inMemory: true, flags: { 'audit-log': path, 'bcrypt-cost': '4' } });
       await requests(async (path, body, headers = {}) => {
         const url = `${member.clientUrl}/v3/${path}`;
         const answer = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });

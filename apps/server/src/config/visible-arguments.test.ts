@@ -13,7 +13,7 @@ it('clients do not see them either', async () => {
   const given = process.argv;
   process.argv = words;
   try {
-    await using member = await startMember({ flags: { 'enable-pprof': 'true' } });
+    await using member = await startMember({ inMemory: true, flags: { 'enable-pprof': 'true' } });
     for (const path of ['/debug/vars', '/debug/pprof/cmdline']) {
       const answer = await (await fetch(`${member.clientUrl}${path}`)).text();
       expect(answer).toContain('-discovery-password');

@@ -29,20 +29,20 @@ function temporaryDirectory(): string {
 it('a member in memory serves immediately and leaves nothing behind', async () => {
   let url: string;
   {
-    await using member = await startMember();
+    await using member = await startMember({ inMemory: true });
     url = member.clientUrl;
     await call(url, 'put', { key: base64('a'), value: base64('1') });
     const { kvs } = await call(url, 'range', { key: base64('a') });
     expect(kvs?.[0]?.value).toBe(base64('1'));
   }
   await expect(fetch(`${url}/health`)).rejects.toThrow('fetch failed');
-  await using again = await startMember();
+  await using again = await startMember({ inMemory: true });
   expect((await call(again.clientUrl, 'range', { key: base64('a') })).count).toBeUndefined();
 });
 
 it('several members run in one process, with data on disk if given a directory', async () => {
   const dataDir = temporaryDirectory();
-  const [one, other] = await Promise.all([startMember({ dataDir }), startMember()]);
+  const [one, other] = await Promise.all([startMember({ dataDir }), startMember({ inMemory: true })]);
   await call(one.clientUrl, 'put', { key: base64('k'), value: base64('v') });
   expect((await call(other.clientUrl, 'range', { key: base64('k') })).kvs).toBeUndefined();
   await Promise.all([one.stop(), other.stop()]);
@@ -52,28 +52,37 @@ it('several members run in one process, with data on disk if given a directory',
 });
 
 it('a member without data does not found a cluster that is already running', async () => {
-  const standIns = await Promise.all([startMember(), startMember()]); // they find free ports
+  const standIns = await Promise.all([startMember({ inMemory: true }), startMember({ inMemory: true })]); // they find free ports
   await Promise.all(standIns.map((member) => member.stop()));
   const [one, other] = standIns.map(({ peerUrl }) => peerUrl) as [string, string];
-  await using _ = await startMember({ peerUrl: one, clientUrl: standIns[0].clientUrl, flags: { name: 'one' } });
+  await using _ = await startMember({
+    inMemory: true,
+    peerUrl: one,
+    clientUrl: standIns[0].clientUrl,
+    flags: { name: 'one' },
+  });
   const flags = { name: 'other', 'initial-cluster': `one=${one},other=${other}` };
   const body = JSON.stringify({ peerURLs: [other] });
   await fetch(`${standIns[0].clientUrl}/v3/cluster/member/add`, { method: 'POST', body });
-  await expect(startMember({ peerUrl: other, flags })).rejects.toThrow(
+  await expect(startMember({ inMemory: true, peerUrl: other, flags })).rejects.toThrow(
     'start it with --initial-cluster-state=existing',
   );
-  const joined = await startMember({ peerUrl: other, flags: { ...flags, 'initial-cluster-state': 'existing' } });
+  const joined = await startMember({
+    inMemory: true,
+    peerUrl: other,
+    flags: { ...flags, 'initial-cluster-state': 'existing' },
+  });
   await joined.stop();
 });
 
 it('a member that lost its data neither founds its cluster again nor joins it as if it still had them', async () => {
-  const standIns = await Promise.all([startMember(), startMember()]);
+  const standIns = await Promise.all([startMember({ inMemory: true }), startMember({ inMemory: true })]);
   await Promise.all(standIns.map((member) => member.stop()));
   const peerUrls = standIns.map(({ peerUrl }) => peerUrl);
   const cluster = peerUrls.map((url, index) => `m${index}=${url}`).join();
   const start = (index: 0 | 1, state = 'new') => {
     const flags = { name: `m${index}`, 'initial-cluster': cluster, 'initial-cluster-state': state };
-    return startMember({ peerUrl: standIns[index].peerUrl, flags });
+    return startMember({ inMemory: true, peerUrl: standIns[index].peerUrl, flags });
   };
   const [lost, other] = await Promise.all([start(0), start(1)]);
   await using _ = other;
@@ -83,7 +92,7 @@ it('a member that lost its data neither founds its cluster again nor joins it as
 });
 
 it('a member whose client port is in use leaves no data behind', async () => {
-  await using other = await startMember();
+  await using other = await startMember({ inMemory: true });
   const dataDir = temporaryDirectory();
   const flags = { 'listen-client-urls': other.clientUrl, 'advertise-client-urls': other.clientUrl };
   await expect(startMember({ dataDir, flags })).rejects.toThrow('EADDRINUSE');
@@ -121,7 +130,7 @@ it('a removed member stops itself, also when it is started again', async () => {
   const start = () => startMember({ dataDir, clientUrl, peerUrl, flags: { ...flags, name: 'a' } });
   const [member, other] = await Promise.all([
     start(),
-    startMember({ peerUrl: otherUrl, flags: { ...flags, name: 'b' } }),
+    startMember({ inMemory: true, peerUrl: otherUrl, flags: { ...flags, name: 'b' } }),
   ]);
   await using _other = other;
   const post = (url: string, body: object) => fetch(url, { method: 'POST', body: JSON.stringify(body) });
@@ -136,14 +145,14 @@ it('a removed member stops itself, also when it is started again', async () => {
 
 it.each(['a quorum', 'the other founders', 'discovery'])('a start that waits for %s can be cancelled', async (what) => {
   const [clientUrl, peerUrl, absent] = await freeUrls(3);
-  await using service = await startMember();
+  await using service = await startMember({ inMemory: true });
   await call(service.clientUrl, 'put', { key: base64('/_etcd/registry/t/_config/size'), value: base64('2') });
   const flags =
     what === 'discovery'
       ? { 'discovery-endpoints': service.clientUrl, 'discovery-token': 't' }
       : { 'initial-cluster': `default=${peerUrl},absent=${absent}`, 'auto-replace': what !== 'a quorum' };
   const cancel = new AbortController();
-  const starting = startMember({ clientUrl, peerUrl, flags, signal: cancel.signal });
+  const starting = startMember({ inMemory: true, clientUrl, peerUrl, flags, signal: cancel.signal });
   const get = async (url: string) => (await fetch(url)).text();
   const watchers = () => expect.poll(() => get(`${service.clientUrl}/metrics`), { timeout: 10_000 });
   if (what === 'discovery') await watchers().toContain('etcd_debugging_mvcc_watcher_total 1');
@@ -158,9 +167,9 @@ it.each(['a quorum', 'the other founders', 'discovery'])('a start that waits for
 });
 
 it('a signal prevents a start if it is aborted already, and leaves a member alone that serves', async () => {
-  await expect(startMember({ signal: AbortSignal.abort('too late') })).rejects.toBe('too late');
+  await expect(startMember({ inMemory: true, signal: AbortSignal.abort('too late') })).rejects.toBe('too late');
   const cancel = new AbortController();
-  await using member = await startMember({ signal: cancel.signal });
+  await using member = await startMember({ inMemory: true, signal: cancel.signal });
   cancel.abort();
   await call(member.clientUrl, 'put', { key: base64('a') });
 });
@@ -168,13 +177,13 @@ it('a signal prevents a start if it is aborted already, and leaves a member alon
 it('a start that fails at its second client URL frees the first', async () => {
   const [clientUrl] = await freeUrls(1);
   const flags = { 'listen-metrics-urls': clientUrl };
-  await expect(startMember({ clientUrl, flags })).rejects.toThrow('EADDRINUSE');
+  await expect(startMember({ inMemory: true, clientUrl, flags })).rejects.toThrow('EADDRINUSE');
   await expectFree(clientUrl);
 });
 
 it("the host's memory does not count as the member's", async () => {
   const ofHost = Buffer.alloc(200 * 1024 ** 2, 1);
-  await using member = await startMember({ flags: { 'memory-limit': '200MiB' } });
+  await using member = await startMember({ inMemory: true, flags: { 'memory-limit': '200MiB' } });
   // A member first looks at its memory after 100 ms.
   await setTimeout(150);
   await call(member.clientUrl, 'put', { key: base64('a') });
@@ -182,13 +191,17 @@ it("the host's memory does not count as the member's", async () => {
 });
 
 it('a wrong flag is rejected with the reason', async () => {
-  await expect(startMember({ flags: { 'election-timeout': 100 } })).rejects.toThrow(ConfigError);
+  await expect(startMember({ inMemory: true, flags: { 'election-timeout': 100 } })).rejects.toThrow(ConfigError);
   const reason = 'flag provided but not defined: -no-such-flag'; // and not how to call the program
-  await expect(startMember({ flags: { 'no-such-flag': 1 } })).rejects.toMatchObject({ message: reason });
+  await expect(startMember({ inMemory: true, flags: { 'no-such-flag': 1 } })).rejects.toMatchObject({
+    message: reason,
+  });
 });
 
 it('a configuration file is rejected, because it would replace all other settings', async () => {
-  await expect(startMember({ flags: { 'config-file': 'member.yml' } })).rejects.toThrow('config-file is not supported');
+  await expect(startMember({ inMemory: true, flags: { 'config-file': 'member.yml' } })).rejects.toThrow(
+    'config-file is not supported',
+  );
 });
 
 it('the flags for the data directory and the addresses count like the options', async () => {
@@ -201,16 +214,20 @@ it('the flags for the data directory and the addresses count like the options', 
 });
 
 it('a member finds its cluster through discovery', async () => {
-  await using service = await startMember();
+  await using service = await startMember({ inMemory: true });
   await call(service.clientUrl, 'put', { key: base64('/_etcd/registry/t/_config/size'), value: base64('1') });
   await using member = await startMember({
+    inMemory: true,
     flags: { 'discovery-endpoints': service.clientUrl, 'discovery-token': 't' },
   });
   await call(member.clientUrl, 'put', { key: base64('a'), value: base64('1') });
 });
 
 it('with StopGRPCServiceOnDefrag the health service says that the member does not serve while it is defragmented', async () => {
-  await using member = await startMember({ flags: { 'feature-gates': 'StopGRPCServiceOnDefrag=true' } });
+  await using member = await startMember({
+    inMemory: true,
+    flags: { 'feature-gates': 'StopGRPCServiceOnDefrag=true' },
+  });
   const { Watch } = services['grpc.health.v1.Health'];
   const client = new Client(member.clientUrl.replace('http://', ''), credentials.createInsecure());
   const statuses = client.makeServerStreamRequest(
@@ -231,11 +248,11 @@ it('with StopGRPCServiceOnDefrag the health service says that the member does no
 
 it('with --socket-reuse-port two members share their URLs, which is refused otherwise', async () => {
   const flags = { 'socket-reuse-port': true };
-  await using one = await startMember({ flags });
+  await using one = await startMember({ inMemory: true, flags });
   const { clientUrl, peerUrl } = one;
-  await using two = await startMember({ clientUrl, peerUrl, flags });
+  await using two = await startMember({ inMemory: true, clientUrl, peerUrl, flags });
   expect(two.clientUrl).toBe(clientUrl);
-  await expect(startMember({ clientUrl })).rejects.toThrow('EADDRINUSE');
+  await expect(startMember({ inMemory: true, clientUrl })).rejects.toThrow('EADDRINUSE');
 });
 
 it('with --bootstrap-defrag-threshold-megabytes, a member defragments at startup if that frees enough', async () => {
@@ -253,4 +270,16 @@ it('with --bootstrap-defrag-threshold-megabytes, a member defragments at startup
   const largeBytes = await sizeAfterStart(1000);
   expect(largeBytes).toBeGreaterThan(3 * 1024 * 1024);
   expect(await sizeAfterStart(1)).toBeLessThan(largeBytes / 2);
+});
+
+it.each([
+  [undefined, 'needs a dataDir, or inMemory: true'],
+  [{ dataDir: undefined }, 'needs a dataDir, or inMemory: true'],
+  [{ dataDir: '' }, 'needs a dataDir, or inMemory: true'],
+  [{ datadir: 'data' }, 'has no option "datadir". Its options are dataDir, inMemory'],
+  ['data', 'must be an object, got a string'],
+  [{ flags: { 'data-dir': undefined } }, 'the flag data-dir has no value'],
+  [{ inMemory: true, flags: { 'data-dir': 'data' } }, 'not both'],
+])('memory must be asked for, so %o is refused', async (options, message) => {
+  await expect(startMember(options as never)).rejects.toThrow(message);
 });

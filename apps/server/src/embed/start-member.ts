@@ -1,5 +1,6 @@
 import { addAbortListener } from 'node:events';
 import zlib from 'node:zlib';
+import { type OptionNames, optionProblem } from '@quorate/protocol/internal';
 import { SimulatedDisk } from '@quorate/simulated-ports';
 import { serveMember } from '../compose/start-member.ts';
 import { ConfigError } from '../config/config-error.ts';
@@ -11,8 +12,10 @@ import { versionText } from '../version.ts';
 import { freePorts } from './free-ports.ts';
 
 export interface StartMemberOptions {
-  /** Directory for the member's files. By default they are kept in memory and lost when the member stops. */
+  /** Directory for the member's files. Required, unless `inMemory` is set. */
   readonly dataDir?: string;
+  /** Keeps the files in memory instead. They are lost when the member stops. */
+  readonly inMemory?: boolean;
   /** URL for clients, `http://host:port`; by default, a free port on loopback. */
   readonly clientUrl?: string;
   /** URL for other members; by default, a free port on loopback. */
@@ -24,6 +27,16 @@ export interface StartMemberOptions {
   /** Cancels the start, which may wait for a quorum. It has no effect on a member that serves. */
   readonly signal?: AbortSignal | undefined;
 }
+
+const optionNames: OptionNames<StartMemberOptions> = {
+  dataDir: true,
+  inMemory: true,
+  clientUrl: true,
+  peerUrl: true,
+  flags: true,
+  log: true,
+  signal: true,
+};
 
 /** A member that runs in this process. */
 export interface EmbeddedMember extends AsyncDisposable {
@@ -38,12 +51,12 @@ export interface EmbeddedMember extends AsyncDisposable {
 
 /**
  * Starts a member in this process and resolves when it serves clients. It is the only member of its cluster unless
- * `flags` say otherwise. Rejects with a ConfigError if a flag is invalid, with the system's error if an address is in
+ * `flags` say otherwise. Rejects with a ConfigError if an option or a flag is invalid, with the system's error if an address is in
  * use, and with the reason of `signal`. It then leaves nothing open.
  *
  * @example
  * ```ts
- * await using member = await startMember();
+ * await using member = await startMember({ inMemory: true });
  * console.log(member.clientUrl); // http://127.0.0.1:…
  * ```
  */
@@ -51,11 +64,12 @@ export async function startMember(options: StartMemberOptions = {}): Promise<Emb
   if (typeof zlib.zstdCompress !== 'function') {
     throw new Error(`@quorate/server needs Node.js 22.15 or newer (23.8 in that line), and this is ${process.version}`);
   }
+  const problem = optionProblem('startMember', options, optionNames) ?? storageProblem(options);
+  if (problem !== undefined) throw new ConfigError('invalid', problem);
   const [clientPort, peerPort] = await freePorts([0, 0]);
   const firstUrlIn = (flag: string) => options.flags?.[flag]?.toString().split(',')[0] || undefined;
   const clientUrl = options.clientUrl ?? firstUrlIn('listen-client-urls') ?? `http://127.0.0.1:${clientPort}`;
   const peerUrl = options.peerUrl ?? firstUrlIn('listen-peer-urls') ?? `http://127.0.0.1:${peerPort}`;
-  const isInMemory = (options.dataDir ?? options.flags?.['data-dir']) === undefined;
   const config = await configOf(options, clientUrl, peerUrl);
   const { signal } = options;
   const ended = Promise.withResolvers<void>();
@@ -66,7 +80,7 @@ export async function startMember(options: StartMemberOptions = {}): Promise<Emb
   const closeLog = () => log.close();
   const serving = serveMember(config, log, {
     isEmbedded: true,
-    memoryDisk: isInMemory ? new SimulatedDisk() : undefined,
+    memoryDisk: options.inMemory === true ? new SimulatedDisk() : undefined,
     signal,
     onEnd: (end) =>
       ended.reject(end.kind === 'failed' ? end.error : new Error('the member was removed from the cluster')),
@@ -78,6 +92,17 @@ export async function startMember(options: StartMemberOptions = {}): Promise<Emb
   using _cancellation = signal && addAbortListener(signal, cancel);
   await Promise.race([served.ready, ended.promise]);
   return { clientUrl, peerUrl, ended: ended.promise, stop, [Symbol.asyncDispose]: stop };
+}
+
+/** A variable that is not set must neither cost the data nor name a directory `undefined`. */
+function storageProblem({ dataDir, inMemory, flags }: StartMemberOptions): string | undefined {
+  const [unset] = Object.entries(flags ?? {}).find(([, value]) => value === undefined || value === null) ?? [];
+  if (unset !== undefined) return `the flag ${unset} has no value`;
+  const folder = flags?.['data-dir'] ?? dataDir;
+  if (inMemory === true) return folder === undefined ? undefined : 'startMember takes dataDir or inMemory, not both';
+  return folder
+    ? undefined
+    : 'startMember needs a dataDir, or inMemory: true for data that is lost when the member stops';
 }
 
 function logOf({ log = 'silent' }: StartMemberOptions, config: ServerConfig): RootLogger {

@@ -74,7 +74,7 @@ it('a member runs while its audit file hangs, and the status of a stream waits f
   const hang = `
     const { startMember } = await import('${new URL('../embed/start-member.ts', import.meta.url)}');
     const { readFileSync } = await import('node:fs');
-    const member = await startMember({ flags: { 'audit-log': 'audit.jsonl' } });
+    const member = await startMember({ inMemory: true, flags: { 'audit-log': 'audit.jsonl' } });
     const send = (path) => fetch(member.clientUrl + '/v3/' + path, { method: 'POST', body: '{}' }).then((r) => r.text());
     for (const before = Atomics.load(gate, 1); Atomics.load(gate, 1) === before; ) await send('kv/range');
     Atomics.store(gate, 0, 1);

@@ -32,7 +32,7 @@ describe('the metrics of a member', () => {
   let member: EmbeddedMember;
   let text = '';
   beforeAll(async () => {
-    member = await startMember({ flags: { metrics: 'extensive' } });
+    member = await startMember({ inMemory: true, flags: { metrics: 'extensive' } });
     const key = Buffer.from('k').toString('base64');
     for (const call of ['put', 'range']) {
       await fetch(`${member.clientUrl}/v3/kv/${call}`, { method: 'POST', body: JSON.stringify({ key }) });

@@ -5,7 +5,7 @@ import { type EmbeddedMember, startMember } from '../embed/start-member.ts';
 
 let member: EmbeddedMember;
 beforeAll(async () => {
-  member = await startMember({ flags: { 'enable-pprof': true } });
+  member = await startMember({ inMemory: true, flags: { 'enable-pprof': true } });
 });
 afterAll(() => member.stop());
 
@@ -65,6 +65,6 @@ it('profiles that Node.js does not have are refused with the reason', async () =
 });
 
 it('profiles require the flag', async () => {
-  await using plain = await startMember();
+  await using plain = await startMember({ inMemory: true });
   expect((await fetch(`${plain.clientUrl}/debug/pprof/`)).status).toBe(404);
 });

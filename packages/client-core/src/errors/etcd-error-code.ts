@@ -37,7 +37,7 @@ export type ClientErrorCode =
   | 'stale-read'
   /** The cluster is not the one that a watch has followed: it was started empty, restored or replaced. */
   | 'history-changed'
-  /** A transaction ran into too many conflicts. */
+  /** A transaction ran into too many conflicts, or a copy into keys that its source does not have. */
   | 'conflict'
   /** Someone else holds the lock. */
   | 'locked'

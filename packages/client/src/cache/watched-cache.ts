@@ -5,12 +5,13 @@ import { unlessAborted } from '@quorate/protocol/internal';
 import { backOff, type ClientRuntime, isOutage } from '../connection/until-answered.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError } from '../errors/local-errors.ts';
+import { refuseUnknown } from '../known-options.ts';
 import { type BytesLike, toBytes } from '../kv/bytes.ts';
 import { type KeyRange, type KeySelector, toKeyRange } from '../kv/key-range.ts';
 import { withCurrentRevision } from '../kv/kv-options.ts';
 import type { Store } from '../store.ts';
 import { contextOf } from '../store-context.ts';
-import { type ContinuingOptions, isHistoryGone, SeenHistory } from '../watch/seen-history.ts';
+import { type ContinuingOptions, isHistoryGone, SeenHistory, seenBefore } from '../watch/seen-history.ts';
 import type { WatchEvent } from '../watch/watch-options.ts';
 import type { Watcher } from '../watch/watcher.ts';
 import type { Cache, CacheEvents, CacheOptions } from './cache.ts';
@@ -81,7 +82,9 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
     return this.#keys.list(selector === undefined ? undefined : toKeyRange(selector));
   }
 
-  async waitFor(revision: number, { signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
+  async waitFor(revision: number, options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
+    refuseUnknown('waitFor', options, 'wait');
+    const { signal } = options;
     const stop = signal === undefined ? this.#signal : AbortSignal.any([this.#signal, signal]);
     const aborted = (fired: AbortSignal) => abortedError('waiting for a revision', fired, false);
     if (!this.#isReady) {
@@ -222,7 +225,7 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
   }
 
   async #follow(seen: SeenHistory): Promise<'ended' | 'differing'> {
-    const options: ContinuingOptions = { startRevision: this.#revision + 1, signal: this.#signal, seen };
+    const options: ContinuingOptions = { startRevision: this.#revision + 1, signal: this.#signal, [seenBefore]: seen };
     const watcher = this.#store.watch(this.#selector, options);
     this.#watcher = watcher;
     let outcome: 'ended' | 'differing' = 'ended';

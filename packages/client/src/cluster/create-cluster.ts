@@ -1,5 +1,6 @@
 import { Member, type ResponseHeader, services } from '@quorate/protocol';
 import type { Transport } from '../connection/transport.ts';
+import { callOptionsIn, refuseUnknown } from '../known-options.ts';
 import { headerOf } from '../kv/results.ts';
 import type { Cluster, MembersResult } from './cluster.ts';
 
@@ -9,12 +10,14 @@ const rpcs = services['etcdserverpb.Cluster'];
 export function createCluster(transport: Transport): Cluster {
   return {
     members: async (options = {}) => {
+      refuseUnknown('members', options, 'members');
       const request = { linearizable: options.serializable !== true };
-      return membersResult(await transport.unary(rpcs.MemberList, request, 'read', options));
+      return membersResult(await transport.unary(rpcs.MemberList, request, 'read', callOptionsIn(options)));
     },
     add: async (peerUrls, options = {}) => {
+      refuseUnknown('add', options, 'addMember');
       const request = { peerUrls: [...peerUrls], isLearner: options.learner ?? false };
-      const response = await transport.unary(rpcs.MemberAdd, request, 'write', options);
+      const response = await transport.unary(rpcs.MemberAdd, request, 'write', callOptionsIn(options));
       return { ...membersResult(response), member: response.member ?? Member.create() };
     },
     remove: async (id, options) => membersResult(await transport.unary(rpcs.MemberRemove, { id }, 'write', options)),

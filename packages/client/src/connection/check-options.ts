@@ -1,4 +1,5 @@
 import { describeValue, invalidArgument } from '../errors/local-errors.ts';
+import { refuseUnknown } from '../known-options.ts';
 import type { ClientOptions } from './client-options.ts';
 import { splitEndpoints } from './endpoint-address.ts';
 
@@ -38,7 +39,11 @@ export function checkOptions(options: ClientOptions): readonly string[] {
       throw invalidArgument(`the option ${name} must be an object, got ${describeValue(shown)}`);
     }
   }
-  return endpointsOf(options);
+  const endpoints = endpointsOf(options);
+  refuseUnknown('the client', options, 'client');
+  refuseUnknown('tls', options.tls, 'tls');
+  refuseUnknown('credentials', options.credentials, 'credentials');
+  return endpoints;
 }
 
 function endpointsOf(options: ClientOptions): readonly string[] {

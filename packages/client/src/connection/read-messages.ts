@@ -2,6 +2,7 @@ import { renewalsMaxAfter, wantsToken } from '@quorate/client-core';
 import type { MethodDescriptor } from '@quorate/protocol';
 import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError } from '../errors/local-errors.ts';
+import { refuseUnknown } from '../known-options.ts';
 import type { CallOptions } from './call-options.ts';
 import type { Transport } from './transport.ts';
 
@@ -16,6 +17,7 @@ export async function* readMessages<Request, Response>(
   request: Request,
   options: CallOptions,
 ): AsyncGenerator<Response, void, undefined> {
+  refuseUnknown(method.name, options, 'call');
   const { clock } = transport.runtime;
   const startMs = clock.monotonicMs();
   for (let { timeoutMs } = options, renewals = 0; ; ) {

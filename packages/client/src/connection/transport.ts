@@ -14,6 +14,7 @@ import type { MethodDescriptor } from '@quorate/protocol';
 import { unlessAborted } from '@quorate/protocol/internal';
 import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError, timeoutError, unreachableError } from '../errors/local-errors.ts';
+import { refuseUnknown } from '../known-options.ts';
 import { type CallEvent, callChannel, notice } from './call-events.ts';
 import type { CallOptions } from './call-options.ts';
 import type { Credentials } from './client-options.ts';
@@ -106,6 +107,11 @@ export class Transport {
     kind: CallKind,
     options: CallOptions = {},
   ): Promise<Response> {
+    try {
+      refuseUnknown(method.name, options, 'call');
+    } catch (error) {
+      return Promise.reject(error);
+    }
     if (!callChannel.hasSubscribers)
       return this.#unary(method, request, kind, options, this.#begin(method.path, request, options));
     return this.#observed(method, request, kind, options);
@@ -117,6 +123,7 @@ export class Transport {
     options: StreamOptions,
     reader: StreamReader<Response>,
   ): Promise<StreamCall<Request, Response>> {
+    refuseUnknown(method.name, options, 'stream');
     // A stream may go on for ever, but nobody waits that long for a server.
     const patienceMs = options.isReopened ? reopenedConnectTimeoutMs : this.#options.callTimeoutMs;
     const state = this.#begin(method.path, undefined, {

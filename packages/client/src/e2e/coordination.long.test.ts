@@ -2,10 +2,13 @@ import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { EtcdClient } from '../client.ts';
+import type { Leadership } from '../election/election.ts';
 import { text } from '../kv/bytes.ts';
 import { prefix } from '../kv/key-range.ts';
 import { op } from '../kv/op.ts';
+import type { HeldLock } from '../lock/lock.ts';
 import { copyMirror } from '../mirror/copy-mirror.ts';
+import type { CopyOptions } from '../mirror/mirror.ts';
 import { ServerProcess } from './server-process.ts';
 import { serversUnderTest } from './server-program.ts';
 import { TcpProxy } from './tcp-proxy.ts';
@@ -32,6 +35,51 @@ describe.each(serversUnderTest())('coordination on %s', (kind) => {
 
   describe('a lock', () => {
     const places = async () => (await client.kv.range(prefix(`${name}/`))).count;
+
+    const lostInUse = { code: 'lease-lost', mayHaveExecuted: true };
+
+    it('rejects the result of work during which another client got it', async () => {
+      const work = async ({ key }: HeldLock) => {
+        await client.leases.revoke((await client.kv.get(key))?.lease ?? 0n);
+        await (await client.mutex(name).acquire()).release();
+      };
+      await expect(client.mutex(name).with(work)).rejects.toMatchObject(lostInUse);
+    });
+
+    it('rejects the result of work that ends before the loss is heard of', async () => {
+      await using session = await client.session();
+      const deaf = client.namespace('');
+      deaf.watch = (_, options) => client.watch('nothing', options);
+      const work = ({ key }: HeldLock) => client.kv.delete(key);
+      await expect(deaf.mutex(name).with(work, { session })).rejects.toMatchObject(lostInUse);
+    });
+
+    it('rejects the result of work whose session was closed, but not of work that has released it', async () => {
+      const session = await client.session();
+      await expect(client.mutex(name).with(() => session.close(), { session })).rejects.toMatchObject(lostInUse);
+      await expect(client.mutex(name).with((lock) => lock.release())).resolves.toBeUndefined();
+    });
+
+    it.each(['lock', 'leadership'])('as a %s, tells of a loss at its end unless it was guarded', async (kind) => {
+      const block = async (use: (held: HeldLock | Leadership) => unknown) => {
+        await using held = await (kind === 'lock' ? client.mutex(name).acquire() : client.election(name).campaign(''));
+        await client.kv.delete(held.key);
+        await use(held);
+      };
+      await expect(block(() => undefined)).rejects.toMatchObject(lostInUse);
+      await expect(block((held) => ('release' in held ? held.release() : held.resign()))).rejects.toMatchObject(
+        lostInUse,
+      );
+      await block((held) => held.signal);
+      await block((held) => held.revision);
+      await block((held) => ('isHeld' in held ? held.isHeld() : held.isLeader()));
+    });
+
+    it('stays held if its release has an unknown option', async () => {
+      await using lock = await client.mutex(name).acquire();
+      await expect(lock.release({ timeout: 1 } as never)).rejects.toMatchObject({ code: 'invalid-argument' });
+      expect([lock.signal.aborted, await places()]).toEqual([false, 1]);
+    });
 
     it('has one holder at a time, in order of the requests, with increasing tokens', async () => {
       const mutex = client.mutex(name);
@@ -320,6 +368,47 @@ describe.each(serversUnderTest())('coordination on %s', (kind) => {
     expect(await copying).toBe(8);
     expect(Math.max(...progress)).toBe(2);
     expect(progress.reduce((sum, keys) => sum + keys, 0)).toBe(8);
+  });
+
+  it('a put with a lease in place of its options, or with ttlSeconds, writes nothing', async () => {
+    await using lease = await client.leases.grant(60);
+    for (const options of [lease, lease.id, { ttlSeconds: 5 }]) {
+      await expect(client.kv.put(name, 'v', options as never)).rejects.toThrow('pass { lease: ');
+    }
+    expect(await client.kv.get(name)).toBeUndefined();
+  });
+
+  describe('a copy that starts again', () => {
+    const copied = async () =>
+      (await client.kv.range(prefix(`${name}/to/`))).kvs.map(({ key, value }) => `${text(key).at(-1)}${text(value)}`);
+    const copy = async (options: CopyOptions) => {
+      const stop = new AbortController();
+      const names = { prefix: `${name}/from/`, destinationPrefix: `${name}/to/`, operationsMax: 2 };
+      await copyMirror(client, client.kv, { ...names, signal: stop.signal, onCopied: () => stop.abort(), ...options });
+    };
+
+    beforeEach(async () => {
+      for (const key of 'abcde') await client.kv.put(`${name}/from/${key}`, '1');
+      await copy({});
+      await copy({});
+      for (const key of 'ace') await client.kv.delete(`${name}/from/${key}`);
+      await client.kv.put(`${name}/from/b`, '2');
+    });
+
+    it.each([
+      ['delete', ['b2', 'd1']],
+      ['keep', ['a1', 'b2', 'c1', 'd1', 'e1']],
+    ] as const)('writes nothing until it is told to %s the keys that its source lacks', async (extraKeys, result) => {
+      await expect(copy({})).rejects.toMatchObject({ code: 'conflict', message: expect.stringContaining('/to/a') });
+      expect(await copied()).toEqual(['a1', 'b1', 'c1', 'd1', 'e1']);
+      await copy({ extraKeys });
+      expect(await copied()).toEqual(result);
+    });
+
+    it('does not delete its own source', async () => {
+      await expect(copy({ extraKeys: 'delete', destinationPrefix: `${name}/` })).rejects.toThrow('key of the source');
+      expect((await client.kv.range(prefix(`${name}/from/`))).count).toBe(2);
+    });
   });
 
   it('a cache that fell behind a compaction reloads, and reports what has changed', async () => {

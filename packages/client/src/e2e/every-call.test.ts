@@ -4,6 +4,9 @@ import { EtcdClient } from '../client.ts';
 import type { CallOptions } from '../connection/call-options.ts';
 import { prefix } from '../kv/key-range.ts';
 import { op } from '../kv/op.ts';
+import { copyMirror } from '../mirror/copy-mirror.ts';
+import { instrument } from '../otel/instrument.ts';
+import { register } from '../registration/registration.ts';
 
 /** Nothing listens on this port, so no call ever gets a response. */
 const client = new EtcdClient({ endpoints: 'http://127.0.0.1:1' });
@@ -73,7 +76,32 @@ const calls: Readonly<Record<string, (options: CallOptions) => Promise<unknown>>
   'maintenance.snapshot': (options) => drain(client.maintenance.snapshot(options)),
   'maintenance.downgrade': (options) => client.maintenance.downgrade(DowngradeAction.Validate, '3.6', options),
   'maintenance.serving': (options) => client.maintenance.serving(options),
+  'kv.getJson': (options) => client.kv.getJson('k', options),
+  'kv.putJson': (options) => client.kv.putJson('k', 1, options),
+  register: (options) => register(client, 'k', 'v', options),
   sync: (options) => client.sync(options),
+};
+
+/** The other functions that take options. */
+const others: Readonly<Record<string, (options: never) => unknown>> = {
+  'op.get': (options) => op.get('k', options),
+  'op.range': (options) => op.range('k', options),
+  'op.put': (options) => op.put('k', 'v', options),
+  'op.delete': (options) => op.delete('k', options),
+  'stm.put': (options) => client.stm((transaction) => transaction.put('k', 'v', options)),
+  watch: (options) => client.watch('k', options),
+  cache: (options) => client.cache('k', options),
+  'cache.waitFor': async (options) => {
+    await using cache = client.cache('k');
+    await cache.waitFor(1, options);
+  },
+  mirror: (options) => client.mirror(options),
+  copyMirror: (options) => copyMirror(client, client.kv, options),
+  'copyMirror.callOptions': (callOptions) => copyMirror(client, client.kv, { callOptions }),
+  'election.observe': (options) => client.election('e').observe(options),
+  instrument,
+  tls: (tls) => new EtcdClient({ endpoints: 'https://127.0.0.1:1', tls }),
+  credentials: (credentials) => new EtcdClient({ endpoints: 'http://127.0.0.1:1', credentials }),
 };
 
 describe('every call', () => {
@@ -90,6 +118,15 @@ describe('every call', () => {
     const waiting = expect(calls[name]?.({ signal: controller.signal })).rejects.toMatchObject({ code: 'aborted' });
     setImmediate(() => controller.abort());
     await waiting;
+  });
+
+  it.each(Object.entries({ ...calls, ...others }))('%s refuses options that it does not know', async (_, call) => {
+    const refusal = (message: RegExp) => ({ code: 'invalid-argument', message: expect.stringMatching(message) });
+    const outcome = async (options: unknown) => await call(options as never);
+    await expect(outcome({ timeout: 5 })).rejects.toMatchObject(refusal(/has no option "timeout". Its options are/));
+    for (const options of [5n, Promise.resolve({}), AbortSignal.abort()]) {
+      await expect(outcome(options)).rejects.toMatchObject(refusal(/must be an object, got/));
+    }
   });
 
   it.each(Object.keys(calls))('%s ends with its time', async (name) => {

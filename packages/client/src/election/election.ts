@@ -21,7 +21,10 @@ export interface ElectedLeader {
   readonly leaseId: bigint;
 }
 
-/** An election that was won. `await using` resigns at the end of the block. */
+/**
+ * An election that was won. `await using` resigns at the end of the block. If the office was lost, and the program has
+ * used none of `signal`, `isLeader()` and `revision` to guard against that, resigning rejects with `lease-lost`.
+ */
 export interface Leadership extends AsyncDisposable {
   readonly key: Uint8Array;
   /** Fencing token: every later leader has a higher one. */

@@ -93,8 +93,9 @@ export class CompactedError extends EtcdError {
 export class LeaseLostError extends EtcdError {
   readonly leaseId: bigint;
 
-  constructor(leaseId: bigint, message: string, cause?: unknown) {
-    super('lease-lost', { message, grpcCode: 5, mayHaveExecuted: false, cause });
+  /** @param mayHaveExecuted whether work has run that relied on the lease */
+  constructor(leaseId: bigint, message: string, cause?: unknown, mayHaveExecuted = false) {
+    super('lease-lost', { message, grpcCode: 5, mayHaveExecuted, cause });
     this.leaseId = leaseId;
   }
 }

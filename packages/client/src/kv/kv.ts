@@ -1,4 +1,5 @@
 import type { KeyValue } from '@quorate/protocol';
+import { callOptionsIn, refuseUnknown } from '../known-options.ts';
 import { type BytesLike, text } from './bytes.ts';
 import { type JsonStorable, json, toJson } from './json.ts';
 import type { KeySelector } from './key-range.ts';
@@ -75,29 +76,38 @@ export interface Kv {
 
 /** Creates the key-value API on top of its calls. */
 export function createKv(calls: KvCalls): Kv {
-  const get = async (key: BytesLike, options: GetOptions = {}) =>
-    (await calls.range(rangeRequest(key, options), options)).kvs[0];
+  const read = (what: string, selector: KeySelector, options: RangeOptions, kind: 'range' | 'json' = 'range') => {
+    refuseUnknown(what, options, kind);
+    return calls.range(rangeRequest(selector, options), callOptionsIn(options));
+  };
+  const put = async (what: string, key: BytesLike, value: BytesLike | typeof keep, options: PutCallOptions) => {
+    refuseUnknown(what, options, 'put');
+    return putResult(await calls.put(putRequest(key, value, options), callOptionsIn(options)));
+  };
   return {
-    get,
-    getText: async (key, options) => {
-      const kv = await get(key, options);
+    get: async (key, options = {}) => (await read('get', key, options)).kvs[0],
+    getText: async (key, options = {}) => {
+      const [kv] = (await read('getText', key, options)).kvs;
       return kv && text(kv.value);
     },
     getJson: async (key, options = {}) => {
-      const kv = await get(key, options);
+      const [kv] = (await read('getJson', key, options, 'json')).kvs;
       return kv && json(kv.value, options.parse);
     },
-    range: async (selector, options = {}) => rangeResult(await calls.range(rangeRequest(selector, options), options)),
+    range: async (selector, options = {}) => rangeResult(await read('range', selector, options)),
     scan: (selector, options = {}) => scanKeys(scanPages(calls, selector, options)),
     pages: (selector, options = {}) => scanPages(calls, selector, options),
-    put: async (key, value, options = {}) => putResult(await calls.put(putRequest(key, value, options), options)),
-    putJson: async (key, value, options = {}) =>
-      putResult(await calls.put(putRequest(key, toJson(value), options), options)),
-    delete: async (selector, options = {}) =>
-      deleteResult(await calls.deleteRange(deleteRequest(selector, options), options)),
+    put: (key, value, options = {}) => put('put', key, value, options),
+    putJson: async (key, value, options = {}) => await put('putJson', key, toJson(value), options),
+    delete: async (selector, options = {}) => {
+      refuseUnknown('delete', options, 'delete');
+      return deleteResult(await calls.deleteRange(deleteRequest(selector, options), callOptionsIn(options)));
+    },
     txn: () => createTxn(calls),
     compact: async (revision, options = {}) => {
-      const header = headerOf(await calls.compact({ revision, physical: options.physical ?? false }, options));
+      refuseUnknown('compact', options, 'compact');
+      const request = { revision, physical: options.physical ?? false };
+      const header = headerOf(await calls.compact(request, callOptionsIn(options)));
       return { revision: header.revision, header };
     },
   };

@@ -1,4 +1,5 @@
 import type { KeyValue } from '@quorate/protocol';
+import { refuseUnknown } from '../known-options.ts';
 import type { BytesLike } from './bytes.ts';
 import type { KeySelector } from './key-range.ts';
 import type {
@@ -32,25 +33,25 @@ import type { Op } from './txn-step.ts';
  */
 export const op = {
   /** Reads one key. */
-  get: (key: BytesLike, options: ReadOptions = {}): Op<KeyValue | undefined> => ({
-    kind: 'get',
-    request: rangeRequest(key, options),
-  }),
+  get: (key: BytesLike, options: ReadOptions = {}): Op<KeyValue | undefined> => {
+    refuseUnknown('op.get', options, 'rangeStep');
+    return { kind: 'get', request: rangeRequest(key, options) };
+  },
   /** Reads a range. */
-  range: (selector: KeySelector, options: RangeReadOptions = {}): Op<RangeResult> => ({
-    kind: 'range',
-    request: rangeRequest(selector, options),
-  }),
+  range: (selector: KeySelector, options: RangeReadOptions = {}): Op<RangeResult> => {
+    refuseUnknown('op.range', options, 'rangeStep');
+    return { kind: 'range', request: rangeRequest(selector, options) };
+  },
   /** Writes a key. A transaction may write each key only once. */
-  put: (key: BytesLike, value: BytesLike | typeof keep, options: PutOptions = {}): Op<PutResult> => ({
-    kind: 'put',
-    request: putRequest(key, value, options),
-  }),
+  put: (key: BytesLike, value: BytesLike | typeof keep, options: PutOptions = {}): Op<PutResult> => {
+    refuseUnknown('op.put', options, 'putStep');
+    return { kind: 'put', request: putRequest(key, value, options) };
+  },
   /** Deletes a key or a range. */
-  delete: (selector: KeySelector, options: DeleteOptions = {}): Op<DeleteResult> => ({
-    kind: 'delete',
-    request: deleteRequest(selector, options),
-  }),
+  delete: (selector: KeySelector, options: DeleteOptions = {}): Op<DeleteResult> => {
+    refuseUnknown('op.delete', options, 'deleteStep');
+    return { kind: 'delete', request: deleteRequest(selector, options) };
+  },
   /** Runs a nested transaction. */
   txn: <Then extends readonly Op[], Else extends readonly Op[]>(inner: Txn<Then, Else>): Op<TxnResult<Then, Else>> => ({
     kind: 'txn',

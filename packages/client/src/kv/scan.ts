@@ -3,6 +3,7 @@ import { type KeyValue, type RangeRequest, type RangeResponse, SortOrder, SortTa
 import { keyAfter } from '@quorate/protocol/internal';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { invalidArgument } from '../errors/local-errors.ts';
+import { callOptionsIn, refuseUnknown } from '../known-options.ts';
 import { type KeyRange, type KeySelector, toKeyRange } from './key-range.ts';
 import type { KvCalls } from './kv-calls.ts';
 import type { RangeResult, ScanOptions } from './kv-options.ts';
@@ -25,11 +26,15 @@ export async function* scanPages(
   selector: KeySelector,
   options: ScanOptions,
 ): AsyncGenerator<RangeResult, void, undefined> {
+  refuseUnknown('a scan', options, 'scan');
   const { pageSize = pageSizeDefault, limit = 0, ...rest } = options;
   const range = toKeyRange(selector);
   let remaining = limit > 0 ? limit : Number.POSITIVE_INFINITY;
   const nextPage = (left: KeyRange, revision: number | undefined) =>
-    calls.range(rangeRequest(left, { ...rest, revision, limit: Math.min(pageSize, remaining) }), options);
+    calls.range(
+      rangeRequest(left, { ...rest, revision, limit: Math.min(pageSize, remaining) }),
+      callOptionsIn(options),
+    );
 
   const first = await nextPage(range, options.revision);
   const header = headerOf(first);
@@ -82,7 +87,7 @@ async function* streamOnce(
   options: ScanOptions,
 ): AsyncGenerator<RangeResponse, void, undefined> {
   try {
-    for await (const { rangeResponse } of calls.rangeStream(rangeRequest(range, options), options)) {
+    for await (const { rangeResponse } of calls.rangeStream(rangeRequest(range, options), callOptionsIn(options))) {
       if (rangeResponse !== undefined) yield rangeResponse;
     }
   } catch (error) {

@@ -1,5 +1,6 @@
 import { type Compare, TxnRequest } from '@quorate/protocol';
 import type { CallOptions } from '../connection/call-options.ts';
+import { refuseUnknown } from '../known-options.ts';
 import type { KvCalls } from './kv-calls.ts';
 import type { KvResult } from './kv-options.ts';
 import { txnAnswer } from './results.ts';
@@ -67,6 +68,7 @@ function build<Then extends readonly Op[], Else extends readonly Op[]>(
     else: (...more) => build(calls, conditions, whenTrue, [...whenFalse, ...more]),
     request,
     commit: async (options = {}) => {
+      refuseUnknown('commit', options, 'call');
       const answer = txnAnswer({ whenTrue, whenFalse }, await calls.txn(request(), options));
       // Each result was checked against the kind of its step, and that determines its type.
       return answer as TxnResult<Then, Else>;

@@ -4,6 +4,7 @@ import type { CallOptions } from '../connection/call-options.ts';
 import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
 import { isEtcdError, type LeaseLostError } from '../errors/etcd-error.ts';
 import { closedError } from '../errors/local-errors.ts';
+import { refuseUnknown } from '../known-options.ts';
 import type { Lease, LeaseEvents, Leases, TimeToLive } from './lease.ts';
 import type { LeaseHolder, LeaseKeeper } from './lease-keeper.ts';
 
@@ -61,6 +62,7 @@ export class KeptLease extends EventEmitter<LeaseEvents> implements Lease, Lease
   }
 
   async revoke(options: CallOptions = {}): Promise<void> {
+    refuseUnknown('revoke', options, 'call');
     this.release();
     try {
       await this.#leases.revoke(this, options);

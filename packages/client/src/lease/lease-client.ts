@@ -6,6 +6,7 @@ import { withinTimeLimit } from '../connection/time-limit.ts';
 import type { Transport } from '../connection/transport.ts';
 import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { describeValue, invalidArgument } from '../errors/local-errors.ts';
+import { callOptionsIn, refuseUnknown } from '../known-options.ts';
 import { headerOf } from '../kv/results.ts';
 import { KeptLease } from './kept-lease.ts';
 import { type GrantOptions, type Lease, type LeaseLike, type Leases, leaseIdOf, type TimeToLive } from './lease.ts';
@@ -29,6 +30,7 @@ export class LeaseClient implements Leases {
   }
 
   async grant(ttlSeconds: number, options: GrantOptions = {}): Promise<Lease> {
+    refuseUnknown('grant', options, 'grant');
     if (!Number.isSafeInteger(ttlSeconds)) {
       throw invalidArgument(`ttlSeconds must be a whole number, got ${describeValue(ttlSeconds)}`);
     }
@@ -50,7 +52,9 @@ export class LeaseClient implements Leases {
       return this.#handle(id, granted, sentMs, keepAlive);
     }
     // After a long wait for a connection, only a renewal tells how much time the lease has left.
-    return (await this.adopt(id, options).catch(unlessExpired)) ?? (await this.#obtain(ttlSeconds, options));
+    return (
+      (await this.adopt(id, callOptionsIn(options)).catch(unlessExpired)) ?? (await this.#obtain(ttlSeconds, options))
+    );
   }
 
   async adopt(id: bigint, options: CallOptions = {}): Promise<Lease> {
@@ -59,6 +63,7 @@ export class LeaseClient implements Leases {
   }
 
   async keepAliveOnce(lease: LeaseLike, options: CallOptions = {}): Promise<number> {
+    refuseUnknown('a renewal', options, 'call');
     const id = leaseIdOf(lease);
     const timeoutMs = options.timeoutMs ?? keepAliveTimeoutMsDefault;
     const startMs = this.#clock.monotonicMs();
@@ -76,6 +81,7 @@ export class LeaseClient implements Leases {
   }
 
   async revoke(lease: LeaseLike, options: CallOptions = {}): Promise<ResponseHeader> {
+    refuseUnknown('revoke', options, 'call');
     try {
       const request = { id: leaseIdOf(lease) };
       return headerOf(
@@ -93,8 +99,9 @@ export class LeaseClient implements Leases {
     lease: LeaseLike,
     options: CallOptions & { readonly keys?: boolean | undefined } = {},
   ): Promise<TimeToLive> {
+    refuseUnknown('timeToLive', options, 'timeToLive');
     const request = { id: leaseIdOf(lease), keys: options.keys ?? false };
-    const response = await this.#transport.unary(rpcs.LeaseTimeToLive, request, 'read', options);
+    const response = await this.#transport.unary(rpcs.LeaseTimeToLive, request, 'read', callOptionsIn(options));
     const { ttl, grantedTtl, keys } = response;
     return { ttlSeconds: ttl, grantedTtlSeconds: grantedTtl, keys, header: headerOf(response) };
   }
@@ -107,11 +114,11 @@ export class LeaseClient implements Leases {
   /** Resolves with the TTL, or with `undefined` if an earlier attempt got the lease and it has expired since. */
   async #grant(id: bigint, ttl: number, options: GrantOptions): Promise<number | undefined> {
     try {
-      return (await this.#transport.unary(rpcs.LeaseGrant, { id, ttl }, 'write', options)).ttl;
+      return (await this.#transport.unary(rpcs.LeaseGrant, { id, ttl }, 'write', callOptionsIn(options))).ttl;
     } catch (error) {
       // An earlier attempt succeeded. A keep-alive returns the TTL it was granted.
       if (isEtcdError(error) && error.code === 'lease-exists' && error.mayHaveExecuted) {
-        return await this.keepAliveOnce(id, options).catch(unlessExpired);
+        return await this.keepAliveOnce(id, callOptionsIn(options)).catch(unlessExpired);
       }
       // Nobody else knows the id, so a lease that was granted after all would be orphaned. Revoke it.
       if (isEtcdError(error) && error.mayHaveExecuted && options.id === undefined && !this.#transport.closed.aborted) {

@@ -8,7 +8,10 @@ export interface LockOptions extends SessionOptions {
   readonly session?: Session | undefined;
 }
 
-/** A lock that is held. `await using` releases it at the end of the block. */
+/**
+ * A lock that is held. `await using` releases it at the end of the block. If it was lost, and the program has used
+ * none of `signal`, `isHeld()` and `revision` to guard against that, the release rejects with `lease-lost`.
+ */
 export interface HeldLock extends AsyncDisposable {
   /** The key that represents this holder in the queue. */
   readonly key: Uint8Array;
@@ -47,7 +50,8 @@ export interface Mutex {
   /** Acquires the lock if it is free. Otherwise resolves with `undefined`, also if the same session holds it. */
   tryAcquire(options?: LockOptions): Promise<HeldLock | undefined>;
   /**
-   * Runs `work` while holding the lock, and returns its result or throws its error. If the lock cannot be released
+   * Runs `work` while holding the lock, and returns its result or throws its error. Rejects with `lease-lost` and
+   * `mayHaveExecuted` if the lock was lost before the work ended. If the lock cannot be released
    * afterwards, it ends with its lease, and the channel `quorate.client.notice` says so.
    */
   with<T>(work: (lock: HeldLock) => Promise<T> | T, options?: LockOptions): Promise<T>;

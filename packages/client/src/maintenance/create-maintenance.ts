@@ -4,6 +4,7 @@ import { readMessages } from '../connection/read-messages.ts';
 import type { Transport } from '../connection/transport.ts';
 import { EtcdError } from '../errors/etcd-error.ts';
 import { checkEnum } from '../errors/local-errors.ts';
+import { refuseUnknown } from '../known-options.ts';
 import { headerOf } from '../kv/results.ts';
 import { currentEndpoint, mayBeStale } from './current-endpoint.ts';
 import type { Maintenance, SnapshotChunk, SnapshotOptions } from './maintenance.ts';
@@ -16,6 +17,7 @@ export function createMaintenance(transport: Transport): Maintenance {
     status: (options) => transport.unary(rpcs.Status, {}, 'read', options),
     alarms: (options) => activeAlarms(transport, options),
     disarm: async (alarm, options = {}) => {
+      refuseUnknown('disarm', options, 'call');
       if (alarm !== undefined) checkEnum('AlarmType', AlarmType, alarm.alarm);
       // The server only clears one alarm per request.
       const wanted = alarm === undefined ? await activeAlarms(transport, options) : [alarm];

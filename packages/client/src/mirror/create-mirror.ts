@@ -1,6 +1,6 @@
 import { allKeys, prefix } from '../kv/key-range.ts';
 import type { Store } from '../store.ts';
-import { type ContinuingOptions, SeenHistory } from '../watch/seen-history.ts';
+import { type ContinuingOptions, SeenHistory, seenBefore } from '../watch/seen-history.ts';
 import type { Mirror, MirrorOptions } from './mirror.ts';
 
 /** A range at one revision, followed by its later changes. */
@@ -33,7 +33,9 @@ export function createMirror(store: Store, options: MirrorOptions): Mirror {
     updates: async function* () {
       const startRevision = (await baseRevision()) + 1;
       // A watch adds to what was seen, so only one can continue it.
-      const watchOptions: ContinuingOptions = isFollowed ? { startRevision, signal } : { startRevision, signal, seen };
+      const watchOptions: ContinuingOptions = isFollowed
+        ? { startRevision, signal }
+        : { startRevision, signal, [seenBefore]: seen };
       isFollowed = true;
       yield* store.watch(range, watchOptions).batches();
     },

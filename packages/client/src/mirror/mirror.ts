@@ -42,6 +42,12 @@ export interface Mirror {
 export interface CopyOptions extends MirrorOptions {
   /** Replaces `prefix` in the keys written. Defaults to the same prefix. */
   readonly destinationPrefix?: BytesLike | undefined;
+  /**
+   * What happens to keys below the destination's prefix that the source does not have at the start. They were deleted
+   * since an earlier copy, or are the destination's own. Only the caller knows which, so the default is `refuse`.
+   * With `revision`, they are not looked for.
+   */
+  readonly extraKeys?: 'refuse' | 'delete' | 'keep' | undefined;
   /** Maximum number of operations per transaction. Defaults to 128, etcd's own default limit. */
   readonly operationsMax?: number | undefined;
   /** Called after each transaction with the number of keys written or deleted in it. */

@@ -1,6 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { type CallEvent, callChannelName } from '../connection/call-events.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
+import { refuseUnknown } from '../known-options.ts';
 import type { InstrumentOptions, Span } from './telemetry.ts';
 
 /** OpenTelemetry's `SpanKind.CLIENT`. */
@@ -14,7 +15,9 @@ const errorStatus = 2;
  * is called. The span's context is sent to the server as metadata. Names follow OpenTelemetry's semantic conventions
  * for RPCs.
  */
-export function instrument({ tracer, meter, api }: InstrumentOptions): () => void {
+export function instrument(options: InstrumentOptions): () => void {
+  refuseUnknown('instrument', options, 'instrument');
+  const { tracer, meter, api } = options;
   const spans = new WeakMap<CallEvent, Span>();
   const duration = meter?.createHistogram('rpc.client.duration', {
     unit: 'ms',

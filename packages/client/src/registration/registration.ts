@@ -4,6 +4,7 @@ import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
 import { withinTimeLimit } from '../connection/time-limit.ts';
 import { backOff, patienceWith, untilAnswered } from '../connection/until-answered.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
+import { refuseUnknown } from '../known-options.ts';
 import { type BytesLike, text, toBytes } from '../kv/bytes.ts';
 import type { Lease } from '../lease/lease.ts';
 import { guardPlace } from '../session/place-in-queue.ts';
@@ -67,6 +68,7 @@ export async function register(
   value: BytesLike,
   options: RegisterOptions = {},
 ): Promise<Registration> {
+  refuseUnknown('register', options, 'session');
   const { ttlSeconds = ttlSecondsDefault, ...callOptions } = options;
   const registration = new KeptRegistration(store, toBytes(key, 'a key'), toBytes(value, 'a value'), ttlSeconds);
   await withinTimeLimit(contextOf(store).clock, 'registering', callOptions, (limited) => registration.start(limited));
@@ -121,6 +123,7 @@ class KeptRegistration extends EventEmitter<RegistrationEvents> implements Regis
   }
 
   async close(options?: CallOptions): Promise<void> {
+    refuseUnknown('close', options, 'call');
     this.#closing.abort();
     await this.#keeping;
     await this.#lease?.revoke(options);

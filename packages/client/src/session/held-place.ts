@@ -5,9 +5,10 @@ import { withinTimeLimit } from '../connection/time-limit.ts';
 import { isOutage, patienceWith, untilAnswered } from '../connection/until-answered.ts';
 import { LeaseLostError } from '../errors/etcd-error.ts';
 import { closedError } from '../errors/local-errors.ts';
+import { refuseUnknown } from '../known-options.ts';
 import { type BytesLike, text } from '../kv/bytes.ts';
 import { compare } from '../kv/compare.ts';
-import { keep } from '../kv/kv-options.ts';
+import { keep, withCurrentRevision } from '../kv/kv-options.ts';
 import { op } from '../kv/op.ts';
 import { KeptLease } from '../lease/kept-lease.ts';
 import type { Store } from '../store.ts';
@@ -22,6 +23,9 @@ import { SessionKey } from './session-key.ts';
  */
 const giveUpMsMax = 500;
 
+/** How long a holder that leaves waits to hear that it still has its place, in milliseconds. Others may be waiting. */
+const confirmMsMax = 1_000;
+
 /** Options for getting to the head of a queue. */
 export interface HoldOptions extends SessionOptions {
   readonly session?: Session | undefined;
@@ -32,9 +36,16 @@ export interface HeldPlace {
   readonly place: QueuePosition;
   /** Fires when the place is lost, with a `LeaseLostError`, or given up. */
   readonly signal: AbortSignal;
-  /** Gives up the place. Also ends the session if it was created for this place. If this fails, it goes on trying. */
+  /** Returns its argument, and notes that the holder guards against a loss itself: by signal, comparison or token. */
+  guarded<Means>(means: Means): Means;
+  /** Resolves with the error if the place was lost before it was given up. Never rejects. */
+  loss(options?: CallOptions): Promise<LeaseLostError | undefined>;
+  /**
+   * Gives up the place. Also ends the session if it was created for this place. If this fails, it goes on trying.
+   * Rejects with `lease-lost` if the place was lost and the holder has no other way to know.
+   */
   leave(options?: CallOptions): Promise<void>;
-  /** Like `leave`, for the end of a block: never rejects. */
+  /** Like `leave`, for the end of a block: rejects only with `lease-lost`. */
   leaveAtEndOfScope(): Promise<void>;
 }
 
@@ -170,23 +181,59 @@ function held({ store, name, session, ownsSession }: Candidate, key: SessionKey,
     endTurn();
   };
   session.signal.addEventListener('abort', onSessionEnd);
-  void guardPlace(store, place, ending.signal).then((isGone) => {
-    if (!isGone || ending.signal.aborted) return;
+  void guardPlace(store, place, ending.signal).then((isDeleted) => {
+    if (!isDeleted || ending.signal.aborted) return;
     end(new LeaseLostError(session.lease.id, `${text(name)}: somebody deleted the key ${text(place.key)}`));
     endTurn();
   });
-  const leave = async (options: CallOptions = {}) => {
-    end(closedError(text(name), false));
+  const givenUp = closedError(text(name), false);
+  let [isGuarded, hasLeft] = [false, false];
+  const loss = async (options: CallOptions = {}) => {
+    // A process that was blocked has not heard of the loss yet: ask the clock, and then the cluster.
+    KeptLease.isAlive(session.lease);
+    const before: unknown = ending.signal.reason;
+    if (before === givenUp || (before === undefined && !(await isGone(store, place, options)))) return undefined;
+    // Somebody else may have given it up during the read.
+    if (ending.signal.reason === givenUp) return undefined;
+    return new LeaseLostError(session.lease.id, `${text(name)} was lost while it was in use`, before, true);
+  };
+  const release = async (options: CallOptions) => {
+    end(givenUp);
     try {
       await (ownsSession ? session.close(options) : key.remove(place.revision, options));
     } finally {
       endTurn();
     }
   };
+  const leaveBy = async (how: () => Promise<unknown>, options?: CallOptions) => {
+    // A program that has closed the session or the client knows that this has ended the place.
+    const mustTell = !isGuarded && !hasLeft && ending.signal.reason?.code !== 'closed';
+    hasLeft = true;
+    const lost = mustTell ? await loss(options) : undefined;
+    await how().catch((error: unknown) => Promise.reject(lost ?? error));
+    if (lost !== undefined) throw lost;
+  };
   return {
     place,
     signal: ending.signal,
-    leave,
-    leaveAtEndOfScope: async () => void (await releaseAtEndOfScope(text(name), leave)),
+    guarded: (means) => {
+      isGuarded = true;
+      return means;
+    },
+    loss,
+    leave: async (options = {}) => {
+      refuseUnknown('a release', options, 'call');
+      await leaveBy(() => release(options), options);
+    },
+    leaveAtEndOfScope: () => leaveBy(() => releaseAtEndOfScope(text(name), release)),
   };
+}
+
+/** Whether the cluster says that the place is gone. Without a response, the lease that has time left vouches for it. */
+async function isGone(store: Store, { key, revision }: QueuePosition, options: CallOptions): Promise<boolean> {
+  const timeoutMs = Math.min(confirmMsMax, options.timeoutMs ?? confirmMsMax);
+  return await store.kv.range(key, { ...options, ...withCurrentRevision, timeoutMs }).then(
+    ({ kvs }) => kvs[0]?.createRevision !== revision,
+    () => false,
+  );
 }

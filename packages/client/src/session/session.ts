@@ -1,5 +1,6 @@
 import type { CallOptions } from '../connection/call-options.ts';
 import type { LeaseLostError } from '../errors/etcd-error.ts';
+import { callOptionsIn } from '../known-options.ts';
 import type { Lease, Leases } from '../lease/lease.ts';
 
 export interface SessionOptions extends CallOptions {
@@ -34,7 +35,7 @@ const ttlSecondsDefault = 60;
 
 /** Starts a session with its own lease. */
 export async function createSession(leases: Leases, options: SessionOptions): Promise<Session> {
-  const lease = await leases.grant(options.ttlSeconds ?? ttlSecondsDefault, options);
+  const lease = await leases.grant(options.ttlSeconds ?? ttlSecondsDefault, callOptionsIn(options));
   return {
     lease,
     signal: lease.signal,

@@ -1,5 +1,6 @@
 import type { Compare, KeyValue, ResponseHeader } from '@quorate/protocol';
 import type { CallOptions } from '../connection/call-options.ts';
+import { refuseUnknown } from '../known-options.ts';
 import { type BytesLike, keyId, text, toBytes } from '../kv/bytes.ts';
 import { compare } from '../kv/compare.ts';
 import type { Kv } from '../kv/kv.ts';
@@ -80,6 +81,7 @@ export class StmAttempt implements StmTransaction {
   }
 
   put(key: BytesLike, value: BytesLike, options: Pick<PutOptions, 'lease'> = {}): void {
+    refuseUnknown('put', options, 'stmPut');
     const bytes = ownBytes(key, 'a key');
     this.#writes.set(keyId(bytes), { key: bytes, value: ownBytes(value, 'a value'), options });
   }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { EtcdClient } from '../client.ts';
 import type { ClientOptions } from '../connection/client-options.ts';
+import { describeValue, invalidArgument } from '../errors/local-errors.ts';
 import { type EmbeddedMember, loadServer } from './server-package.ts';
 
 /** A member of a {@link TestCluster}. It can be stopped and restarted. */
@@ -47,6 +48,7 @@ export interface TestCluster extends AsyncDisposable {
  * ```
  */
 export async function startTestCluster(size = 3): Promise<TestCluster> {
+  if (!(Number(size) >= 1)) throw invalidArgument(`the size must be a number of members, got ${describeValue(size)}`);
   const folder = await mkdtemp(join(tmpdir(), 'quorate-test-cluster-'));
   const places = await Promise.all(
     Array.from({ length: size }, async (_, at) => ({

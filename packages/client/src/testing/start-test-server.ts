@@ -29,7 +29,9 @@ export interface TestServer extends AsyncDisposable {
  */
 export async function startTestServer(options: StartMemberOptions = {}): Promise<TestServer> {
   const { startMember } = await loadServer();
-  const member = await startMember(options);
+  const inMemory = (options.dataDir ?? options.flags?.['data-dir']) === undefined;
+  // What is not an object is the server's to refuse.
+  const member = await startMember(inMemory && typeof options === 'object' ? { inMemory, ...options } : options);
   return {
     endpoint: member.clientUrl,
     client: (clientOptions = {}) => new EtcdClient({ ...clientOptions, endpoints: [member.clientUrl] }),

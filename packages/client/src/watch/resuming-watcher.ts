@@ -15,7 +15,7 @@ import { abortedError, choose, closedError, describeValue, invalidArgument } fro
 import { type KeySelector, toKeyRange } from '../kv/key-range.ts';
 import type { KvCalls } from '../kv/kv-calls.ts';
 import { BatchQueue } from './batch-queue.ts';
-import { type ContinuingOptions, SeenHistory } from './seen-history.ts';
+import { type ContinuingOptions, SeenHistory, seenBefore } from './seen-history.ts';
 import type { WatchCalls, WatchHandle, WatchListener } from './watch-calls.ts';
 import type { WatchBatch, WatchEvent, WatcherEvents } from './watch-options.ts';
 import type { Watcher } from './watcher.ts';
@@ -114,7 +114,7 @@ export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watc
     this.#runtime = runtime;
     this.#calls = calls;
     this.#kv = kv;
-    this.#seen = options.seen ?? new SeenHistory();
+    this.#seen = options[seenBefore] ?? new SeenHistory();
     this.#request = WatchCreateRequest.create({
       key,
       rangeEnd,

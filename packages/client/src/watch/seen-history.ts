@@ -6,9 +6,12 @@ import type { KvCalls } from '../kv/kv-calls.ts';
 import type { RangeResult } from '../kv/kv-options.ts';
 import type { WatchEvent, WatchOptions } from './watch-options.ts';
 
+/** The name of an option that users cannot pass. */
+export const seenBefore: unique symbol = Symbol('seenBefore');
+
 /** For caches and mirrors, whose watch continues a read of its range. */
 export interface ContinuingOptions extends WatchOptions {
-  readonly seen?: SeenHistory;
+  readonly [seenBefore]?: SeenHistory;
 }
 
 const grpcFailedPrecondition = 9;

@@ -169,7 +169,7 @@ export class EarlierTests implements Disposable {
       if (this.#names.isSource(file)) fs.writeFileSync(join(this.#folder, file), this.#names.replacementOf(file));
       else if (file.endsWith('.test.ts')) {
         // Programs that a test starts must get the build too.
-        fs.writeFileSync(join(this.#folder, file), this.text(file).replaceAll(sourceFlag, ''));
+        fs.writeFileSync(join(this.#folder, file), withUpgradeSteps(this.text(file).replaceAll(sourceFlag, '')));
       }
       // The start scripts look for the build next to the file that a link leads to.
       if (file.startsWith('bin/')) link(file);
@@ -182,6 +182,16 @@ export class EarlierTests implements Disposable {
     }
     for (const path of ['node_modules/node', 'tools/e2e/node_modules', 'examples/node_modules']) link(path);
   }
+}
+
+/** Takes the step that the changelog asks of programs that embed a member, so that their tests check everything else. */
+function withUpgradeSteps(code: string): string {
+  if (!/^import .*\bstartMember\b.*'(@quorate\/server|\.\/start-member\.ts|.*\/embed\/.*)';$/m.test(code)) return code;
+  return `${code.replace(/\bstartMember\(/g, 'startInMemoryByDefault(')}
+function startInMemoryByDefault(options = {}) {
+  return startMember({ inMemory: !options.dataDir && !options.flags?.['data-dir'], ...options });
+}
+`;
 }
 
 /** A skipped test counts as failed, except those that we skip, and one that runs only against etcd. */

@@ -49,9 +49,8 @@ export const expectedFailures: readonly ExpectedFailure[] = [
     skips: 'handshakes that end with the connection are reported once',
   },
   {
-    names:
-      /: (an export as CSV has three columns|history --restore says what becomes|import says what becomes of the leases)/,
-    change: '`import` and `history --restore` treat leases as `backup recover` does',
+    names: /: starts at the keys that a user may read$/,
+    change: '`diff` compares only keys that the user may read on both sides',
   },
   {
     names: /: saves from a member that is up to date, and deletes nothing/,

@@ -44,6 +44,12 @@ export const makeMirrorCommand: CommandSpec = {
       '',
       'Destination username[:password] for authentication (prompt if password is not supplied)',
     ),
+    stringFlag(
+      'extra-keys',
+      'refuse',
+      'What to do at the start with keys below the destination prefix that the source does not have: refuse, delete or keep',
+      { choices: ['refuse', 'delete', 'keep'] },
+    ),
     intFlag('max-txn-ops', 128, 'Maximum number of operations permitted in a transaction during syncing updates'),
     boolFlag('no-dest-prefix', 'mirror key-values to the root of the destination cluster'),
     stringFlag('prefix', '', 'Key-value prefix to mirror'),

@@ -1,4 +1,4 @@
-import { type ClientOptions, copyMirror } from '@quorate/client';
+import { type ClientOptions, copyMirror, isEtcdError } from '@quorate/client';
 import { afterGrace } from '@quorate/protocol/internal/writing';
 import type { CommandContext } from '../../command-spec.ts';
 import { credentialsFrom, tlsOf } from '../../connection/client-settings.ts';
@@ -26,6 +26,8 @@ export async function makeMirror(context: CommandContext): Promise<void> {
   if (destinationPrefix !== '' && flags.bool('no-dest-prefix')) {
     throw badArguments('`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one');
   }
+  const extraKeys = (['refuse', 'delete', 'keep'] as const).find((name) => name === flags.string('extra-keys'));
+  if (extraKeys === undefined) throw badArguments('--extra-keys must be refuse, delete or keep');
   const prefix = flags.string('prefix');
   using source = await Cluster.connect(context);
   using target = new Cluster(context, await destinationSettings(context, destination));
@@ -45,6 +47,7 @@ export async function makeMirror(context: CommandContext): Promise<void> {
       prefix,
       destinationPrefix: flags.bool('no-dest-prefix') ? '' : destinationPrefix || undefined,
       revision: flags.number('rev') > 0 ? flags.number('rev') : undefined,
+      extraKeys,
       operationsMax: flags.number('max-txn-ops'),
       signal: io.interrupted,
       callOptions: { signal, timeoutMs: Number.POSITIVE_INFINITY },
@@ -58,6 +61,12 @@ export async function makeMirror(context: CommandContext): Promise<void> {
     if (!isComplete) throw new CtlError(exitCode.interrupted, 'context canceled');
   } catch (error) {
     bar[Symbol.dispose]();
+    if (isEtcdError(error) && error.code === 'conflict') {
+      // In the message, because etcdctl prints no hints.
+      const ways =
+        'Add --extra-keys=delete for an exact copy, or --extra-keys=keep if the destination has keys of its own';
+      throw new CtlError(exitCode.error, error.message.replace(/Set extraKeys to [^.]*$/, ways));
+    }
     const count = `${Object(error).mayHaveExecuted || signal.aborted ? 'At least ' : ''}${keyCount(copied)}`;
     io.stderr.write(`${count} written, but not ${isComplete ? 'the later changes' : 'the rest of the first copy'}\n`);
     throw explainError(error, context);

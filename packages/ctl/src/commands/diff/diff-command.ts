@@ -21,7 +21,7 @@ export const diffCommand: CommandSpec = {
     stringFlag('to-file', '', 'File to compare with, as `import` reads it'),
     stringFlag('encoding', '', 'How the file writes keys and values, unless it says so itself: text or base64'),
     boolFlag('keys-only', 'Show only which keys differ'),
-    boolFlag('exit-code', 'End with status 1 if anything differs'),
+    boolFlag('exit-code', 'End with status 1 if anything differs, or cannot be read'),
   ],
   completes: ['keys', 'keys'],
   formats: ['simple'],

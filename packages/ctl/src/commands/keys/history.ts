@@ -10,9 +10,10 @@ import { field, keyValueFields, untyped } from '../../printing/message-answer.ts
 import { type Answer, print } from '../../printing/print.ts';
 import type { OutputPart } from '../../printing/text-writer.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
-import { inSnapshotIfLarge } from '../usage/in-snapshot-if-large.ts';
+import { inSnapshotIfLarge, StallRefused } from '../usage/in-snapshot-if-large.ts';
 import type { UsageCounters } from '../usage/usage-counters.ts';
 import { eventOf } from '../watch/follow-watch.ts';
+import { versionsSinceCreation } from './versions-since-creation.ts';
 
 /** `history <key>`: prints the changes of a key, oldest first. */
 export async function history(context: CommandContext, loadCounters?: () => Promise<UsageCounters>): Promise<void> {
@@ -49,7 +50,12 @@ async function changesOf(
   using _ = new ElapsedTime(io.stderr, 'searching');
   const signal = io.interrupted;
   const client = await cluster.client();
-  const copied = await inSnapshotIfLarge(context, cluster, loadCounters, (file) => file.changes(Buffer.from(key)));
+  const copied = await inSnapshotIfLarge(context, cluster, loadCounters, (file) =>
+    file.changes(Buffer.from(key)),
+  ).catch((error: unknown) => {
+    if (!(error instanceof StallRefused)) throw error;
+    return changesWithoutWatch(context, client, key, error);
+  });
   if (copied) return copied;
   const { revision: latest } = await client.kv.range(key, { keysOnly: true, signal });
   try {
@@ -61,6 +67,22 @@ async function changesOf(
     const left = kvs.filter(({ modRevision }) => modRevision < compactRevision).map(putOf);
     return [...left, ...(await changesFrom(client, key, compactRevision, latest, signal))];
   }
+}
+
+/** The changes that single reads can find, provided that these are all that were asked for. */
+async function changesWithoutWatch(
+  { flags, io }: CommandContext,
+  client: EtcdClient,
+  key: string,
+  refusal: StallRefused,
+): Promise<readonly WatchEvent[]> {
+  const limit = flags.number('limit') > 0 ? flags.number('limit') : Number.POSITIVE_INFINITY;
+  // One more, which --diff compares the first with.
+  const { versions, isComplete } = await versionsSinceCreation(client, key, limit + 1, io.interrupted);
+  if (isComplete || versions.length >= limit) return versions.map(putOf);
+  if (versions.length === 0) throw refusal;
+  const since = `--limit ${versions.length} shows the changes since the key was created, at no cost to etcd.`;
+  throw new StallRefused(refusal.exitCode, refusal.message, `${since} For earlier ones:\n${refusal.hint}`);
 }
 
 async function changesFrom(

@@ -1,5 +1,6 @@
 import { boolFlag, intFlag, stringFlag } from '../../arguments/flag-spec.ts';
 import type { CommandSpec } from '../../command-spec.ts';
+import { allowStallFlag } from '../usage/usage-command.ts';
 import type { UsageCounters } from '../usage/usage-counters.ts';
 
 /** Our own commands for people who look after keys. etcd's tools do not have them. */
@@ -22,6 +23,7 @@ export const keysCommands = (loadCounters?: () => Promise<UsageCounters>): reado
       boolFlag('diff', 'Show how each value differs from the one before'),
       intFlag('restore', 0, 'Write the value that the key had at this revision'),
       boolFlag('without-leases', 'With --restore: also if the lease has ended, as a key without a lease'),
+      allowStallFlag,
     ],
     completes: ['keys'],
     formats: ['fields', 'json', 'simple', 'yaml'],
@@ -58,6 +60,7 @@ export const keysCommands = (loadCounters?: () => Promise<UsageCounters>): reado
     flags: [
       intFlag('depth', 0, 'Show only this many levels, and how many keys are below (default: all levels)'),
       stringFlag('separator', '/', 'What separates the levels in a key'),
+      allowStallFlag,
     ],
     completes: ['keys'],
     formats: ['simple'],

@@ -2,7 +2,7 @@ import { formatBytes } from '@quorate/diagnosis/internal';
 import { services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
-import { isUnimplemented } from '../../ctl-error.ts';
+import { CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
 import type { SnapshotFile, UsageCounters } from './usage-counters.ts';
 
 /**
@@ -11,13 +11,17 @@ import type { SnapshotFile, UsageCounters } from './usage-counters.ts';
  */
 const watchedBytesMax = 64 * 1024 ** 2;
 
+/** Reading the cluster itself would hold up its writes. */
+export class StallRefused extends CtlError {}
+
 /**
  * Reads a large etcd in a temporary snapshot. Resolves with undefined if the caller may read the
- * cluster itself: it runs Quorate, or it is small. Without a snapshot, the caller may do so too, after a warning,
- * because earlier releases did and scripts rely on it.
+ * cluster itself: it runs Quorate, it is small, or there is no snapshot and the user has given `--allow-stall`.
+ *
+ * @throws {StallRefused} otherwise, if there is no snapshot
  */
 export async function inSnapshotIfLarge<Result extends object>(
-  { io }: CommandContext,
+  { flags, io }: CommandContext,
   cluster: Cluster,
   loadCounters: (() => Promise<UsageCounters>) | undefined,
   read: (file: SnapshotFile) => Result,
@@ -34,12 +38,14 @@ export async function inSnapshotIfLarge<Result extends object>(
   if (usedBytes !== undefined && usedBytes <= watchedBytesMax) return undefined;
   const copied = await (await loadCounters?.())?.inSnapshot?.(await cluster.client(), io.interrupted, read);
   if (typeof copied === 'object') return copied;
+  if (flags.bool('allow-stall')) return undefined;
   const size = usedBytes === undefined ? 'does not tell its size' : `has ${formatBytes(usedBytes)}`;
   const reason = copied ?? 'this program cannot read one';
-  io.stderr.write(
-    `Warning: this etcd ${size}, and its writes may wait while this command reads it. A snapshot would spare it, but ${reason}.\n`,
+  throw new StallRefused(
+    exitCode.error,
+    `this etcd ${size}, and its writes could wait for seconds while this command reads it. A snapshot would spare it, but ${reason}`,
+    'Run it where a snapshot can be taken: as a user with the role root, with room in TMPDIR. To let the writes wait, add --allow-stall.',
   );
-  return undefined;
 }
 
 /** Some versions of etcd show their status only to administrators, but their metrics to everybody. */

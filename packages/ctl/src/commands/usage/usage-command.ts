@@ -1,6 +1,12 @@
-import { intFlag, stringFlag } from '../../arguments/flag-spec.ts';
+import { boolFlag, intFlag, stringFlag } from '../../arguments/flag-spec.ts';
 import type { CommandSpec } from '../../command-spec.ts';
 import type { UsageCounters } from './usage-counters.ts';
+
+/** For the commands that use `inSnapshotIfLarge`. */
+export const allowStallFlag = boolFlag(
+  'allow-stall',
+  'Read a large etcd itself if no snapshot can be taken, although its writes may wait for seconds',
+);
 
 export function usageCommand(loadCounters: () => Promise<UsageCounters>): CommandSpec {
   return {
@@ -20,6 +26,7 @@ export function usageCommand(loadCounters: () => Promise<UsageCounters>): Comman
       stringFlag('file', '', 'Count in this snapshot, or in a data directory that is not in use, instead of a cluster'),
       intFlag('limit', 10, 'Show this many prefixes and keys, at most 100'),
       stringFlag('separator', '/', 'The character that separates the levels in a key'),
+      allowStallFlag,
     ],
     completes: ['keys'],
     formats: ['json', 'simple', 'yaml'],
