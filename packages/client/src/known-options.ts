@@ -1,8 +1,7 @@
 import { type OptionNames, optionProblem } from '@quorate/protocol/internal';
 import type { CacheOptions } from './cache/cache.ts';
-import type { CallOptions } from './connection/call-options.ts';
+import { callOptionNames as call, streamOptionNames } from './connection/call-options.ts';
 import type { ClientOptions, TlsOptions } from './connection/client-options.ts';
-import type { StreamOptions } from './connection/transport.ts';
 import { invalidArgument } from './errors/local-errors.ts';
 import type { CompactOptions, DeleteOptions, PutOptions, RangeReadOptions, ScanOptions } from './kv/kv-options.ts';
 import type { GrantOptions } from './lease/lease.ts';
@@ -12,10 +11,6 @@ import type { InstrumentOptions } from './otel/telemetry.ts';
 import type { SessionOptions } from './session/session.ts';
 import type { StmOptions } from './stm/stm.ts';
 import type { WatchOptions } from './watch/watch-options.ts';
-
-const route = { signal: true, timeoutMs: true, connectTimeoutMs: true, endpoint: true, requireLeader: true } as const;
-const call = { ...route, idempotent: true } satisfies OptionNames<CallOptions>;
-const callNames = Object.keys(call) as (keyof CallOptions)[];
 
 const rangeStep = {
   revision: true,
@@ -63,7 +58,7 @@ const known = {
   } satisfies OptionNames<TlsOptions>,
   credentials: { username: true, password: true, token: true },
   call,
-  stream: { ...route, isReopened: true } satisfies OptionNames<StreamOptions>,
+  stream: streamOptionNames,
   wait: { signal: true },
   rangeStep,
   range: { ...rangeStep, ...call },
@@ -117,11 +112,4 @@ export function refuseUnknown(what: string, options: unknown, kind: keyof typeof
   if (problem === undefined) return;
   const advice = 'lease' in known[kind] ? '. For a key that expires, pass { lease: await leases.grant(seconds) }' : '';
   throw invalidArgument(problem + advice);
-}
-
-/** The options that every call takes, without the others. */
-export function callOptionsIn(options: CallOptions): CallOptions {
-  const found: Record<string, unknown> = {};
-  for (const name of callNames) if (options[name] !== undefined) found[name] = options[name];
-  return found;
 }

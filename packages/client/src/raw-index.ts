@@ -5,14 +5,14 @@
 
 export { type EndpointAddress, isTransient } from '@quorate/client-core';
 export { prefixEnd } from '@quorate/protocol';
-export type { CallOptions } from './connection/call-options.ts';
+export type { CallOptions, StreamOptions } from './connection/call-options.ts';
 export type { ClientOptions, Credentials, TlsOptions } from './connection/client-options.ts';
 export { type Connection, createConnection, syncEndpoints } from './connection/connect.ts';
 export { parseEndpoint, splitEndpoints } from './connection/endpoint-address.ts';
 export { proxyFor } from './connection/proxy.ts';
 export { readMessages } from './connection/read-messages.ts';
 export type { StreamCall, StreamReader } from './connection/stream-call.ts';
-export type { CallKind, StreamOptions, Transport } from './connection/transport.ts';
+export type { CallKind, Transport } from './connection/transport.ts';
 export { EtcdError, isEtcdError } from './errors/etcd-error.ts';
 export { errorFromStatus } from './errors/from-status.ts';
 export { fromKey, type KeyRange, prefix } from './kv/key-range.ts';

@@ -21,7 +21,13 @@ describe.runIf(hasBrowser && seaweed)('the console of three members with TLS, us
   let members: readonly [MemberProcess, MemberProcess, MemberProcess];
 
   const ctl = async (...words: string[]) => {
-    const flags = [`--endpoints=${members[0].endpoint}`, `--cacert=${authority.caFile}`, '--user=root:r', '--command-timeout=30s', '--dial-timeout=30s'];
+    const flags = [
+      `--endpoints=${members[0].endpoint}`,
+      `--cacert=${authority.caFile}`,
+      '--user=root:r',
+      '--command-timeout=30s',
+      '--dial-timeout=30s',
+    ];
     return (await promisify(execFile)(inRepository('bin/quoratectl'), [...flags, ...words])).stdout.trim();
   };
   const open = (member: MemberProcess, place: string) =>

@@ -1,6 +1,7 @@
 import { Member, type ResponseHeader, services } from '@quorate/protocol';
+import { callOptionsIn } from '../connection/call-options.ts';
 import type { Transport } from '../connection/transport.ts';
-import { callOptionsIn, refuseUnknown } from '../known-options.ts';
+import { refuseUnknown } from '../known-options.ts';
 import { headerOf } from '../kv/results.ts';
 import type { Cluster, MembersResult } from './cluster.ts';
 

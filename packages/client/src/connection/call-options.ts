@@ -1,3 +1,5 @@
+import type { OptionNames } from '@quorate/protocol/internal';
+
 /** Options that every call accepts. */
 export interface CallOptions {
   /**
@@ -23,4 +25,27 @@ export interface CallOptions {
   readonly endpoint?: string | undefined;
   /** Fail at once with `no-leader` if the contacted member has no leader. On by default for streams. */
   readonly requireLeader?: boolean | undefined;
+}
+
+/** Options for opening a stream. */
+export interface StreamOptions {
+  readonly signal?: AbortSignal | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly connectTimeoutMs?: number | undefined;
+  readonly endpoint?: string | undefined;
+  readonly requireLeader: boolean;
+  /** Whether the caller opens the stream again when it ends. It is told soon if no endpoint can be reached. */
+  readonly isReopened?: boolean | undefined;
+}
+
+const route = { signal: true, timeoutMs: true, connectTimeoutMs: true, endpoint: true, requireLeader: true } as const;
+export const callOptionNames = { ...route, idempotent: true } satisfies OptionNames<CallOptions>;
+export const streamOptionNames = { ...route, isReopened: true } satisfies OptionNames<StreamOptions>;
+const callNames = Object.keys(callOptionNames) as (keyof CallOptions)[];
+
+/** The options that every call takes, without the others. */
+export function callOptionsIn(options: CallOptions): CallOptions {
+  const found: Record<string, unknown> = {};
+  for (const name of callNames) if (options[name] !== undefined) found[name] = options[name];
+  return found;
 }

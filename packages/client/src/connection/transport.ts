@@ -16,7 +16,7 @@ import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError, timeoutError, unreachableError } from '../errors/local-errors.ts';
 import { refuseUnknown } from '../known-options.ts';
 import { type CallEvent, callChannel, notice } from './call-events.ts';
-import type { CallOptions } from './call-options.ts';
+import type { CallOptions, StreamOptions } from './call-options.ts';
 import type { Credentials } from './client-options.ts';
 import type { Endpoint } from './endpoint.ts';
 import type { EndpointSet } from './endpoint-set.ts';
@@ -25,17 +25,6 @@ import { unaryCall } from './unary-call.ts';
 
 /** Whether a call only reads, or may also write. */
 export type CallKind = 'read' | 'write';
-
-/** Options for opening a stream. */
-export interface StreamOptions {
-  readonly signal?: AbortSignal | undefined;
-  readonly timeoutMs?: number | undefined;
-  readonly connectTimeoutMs?: number | undefined;
-  readonly endpoint?: string | undefined;
-  readonly requireLeader: boolean;
-  /** Whether the caller opens the stream again when it ends. It is told soon if no endpoint can be reached. */
-  readonly isReopened?: boolean | undefined;
-}
 
 export interface TransportOptions {
   /** Defaults to the machine's clock and randomness. */

@@ -1,5 +1,6 @@
 import type { KeyValue } from '@quorate/protocol';
-import { callOptionsIn, refuseUnknown } from '../known-options.ts';
+import { callOptionsIn } from '../connection/call-options.ts';
+import { refuseUnknown } from '../known-options.ts';
 import { type BytesLike, text } from './bytes.ts';
 import { type JsonStorable, json, toJson } from './json.ts';
 import type { KeySelector } from './key-range.ts';

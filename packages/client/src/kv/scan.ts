@@ -1,9 +1,10 @@
 import { isTransient } from '@quorate/client-core';
 import { type KeyValue, type RangeRequest, type RangeResponse, SortOrder, SortTarget } from '@quorate/protocol';
 import { keyAfter } from '@quorate/protocol/internal';
+import { callOptionsIn } from '../connection/call-options.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { invalidArgument } from '../errors/local-errors.ts';
-import { callOptionsIn, refuseUnknown } from '../known-options.ts';
+import { refuseUnknown } from '../known-options.ts';
 import { type KeyRange, type KeySelector, toKeyRange } from './key-range.ts';
 import type { KvCalls } from './kv-calls.ts';
 import type { RangeResult, ScanOptions } from './kv-options.ts';

@@ -1,12 +1,12 @@
 import { backoffMs, isTransient, leaseTimes, pause, type RandomSource, type TimerClock } from '@quorate/client-core';
 import { ResponseHeader, services } from '@quorate/protocol';
-import type { CallOptions } from '../connection/call-options.ts';
+import { type CallOptions, callOptionsIn } from '../connection/call-options.ts';
 import { readMessages } from '../connection/read-messages.ts';
 import { withinTimeLimit } from '../connection/time-limit.ts';
 import type { Transport } from '../connection/transport.ts';
 import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { describeValue, invalidArgument } from '../errors/local-errors.ts';
-import { callOptionsIn, refuseUnknown } from '../known-options.ts';
+import { refuseUnknown } from '../known-options.ts';
 import { headerOf } from '../kv/results.ts';
 import { KeptLease } from './kept-lease.ts';
 import { type GrantOptions, type Lease, type LeaseLike, type Leases, leaseIdOf, type TimeToLive } from './lease.ts';

@@ -1,6 +1,5 @@
-import type { CallOptions } from '../connection/call-options.ts';
+import { type CallOptions, callOptionsIn } from '../connection/call-options.ts';
 import type { LeaseLostError } from '../errors/etcd-error.ts';
-import { callOptionsIn } from '../known-options.ts';
 import type { Lease, Leases } from '../lease/lease.ts';
 
 export interface SessionOptions extends CallOptions {
