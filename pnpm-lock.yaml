@@ -305,7 +305,7 @@ importers:
         specifier: workspace:^
         version: link:../sharing
       '@quorate/snapshot':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../snapshot
     devDependencies:
       '@quorate/node-ports':
@@ -797,7 +797,7 @@ importers:
         specifier: workspace:^
         version: link:../sharing
       '@quorate/wal':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../wal
     devDependencies:
       '@quorate/node-ports':

@@ -15,7 +15,9 @@ import { contentOf, keyFile, type StoredBackup } from './testdata/stored-formats
 const folder = new URL('testdata/stored-formats/', import.meta.url);
 const read = (name: string) => readFileSync(new URL(name, folder));
 
-/** Every file but the scripts belongs to a recording. One that is incomplete or misnamed fails for its missing files. */
+/**
+ * Every file but the scripts belongs to a recording. One that is incomplete or misnamed fails for its missing files.
+ */
 const names = readdirSync(folder)
   .filter((file) => !file.endsWith('.ts'))
   .map((file) => file.replace(/(\.json|-plain\.br|-encrypted\.br)$/, ''));

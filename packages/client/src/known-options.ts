@@ -6,6 +6,7 @@ import { invalidArgument } from './errors/local-errors.ts';
 import type { CompactOptions, DeleteOptions, PutOptions, RangeReadOptions, ScanOptions } from './kv/kv-options.ts';
 import type { GrantOptions } from './lease/lease.ts';
 import type { LockOptions } from './lock/lock.ts';
+import type { SnapshotOptions } from './maintenance/maintenance.ts';
 import type { CopyOptions, MirrorOptions } from './mirror/mirror.ts';
 import type { InstrumentOptions } from './otel/telemetry.ts';
 import type { SessionOptions } from './session/session.ts';
@@ -96,6 +97,7 @@ const known = {
     onCopied: true,
     callOptions: true,
   } satisfies OptionNames<CopyOptions>,
+  snapshot: { allowStale: true, ...call } satisfies OptionNames<SnapshotOptions>,
   members: { serializable: true, ...call },
   addMember: { learner: true, ...call },
   instrument: { tracer: true, meter: true, api: true } satisfies OptionNames<InstrumentOptions>,

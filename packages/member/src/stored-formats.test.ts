@@ -7,7 +7,9 @@ import type { StoredCluster } from './testdata/stored-formats/stored-cluster.ts'
 import { TestCluster, type TestMember } from './testdata/test-cluster.ts';
 
 const folder = join(import.meta.dirname, 'testdata/stored-formats');
-/** Every file but the scripts belongs to a recording. One that is incomplete or misnamed fails for its missing files. */
+/**
+ * Every file but the scripts belongs to a recording. One that is incomplete or misnamed fails for its missing files.
+ */
 const names = readdirSync(folder)
   .filter((file) => !file.endsWith('.ts'))
   .map((file) => file.replace(/(\.json|-m[1-3]\.br)$/, ''));

@@ -13,7 +13,7 @@ it('there is a codec for every message of the .proto files', () => {
       .map((type) => type.fullName.slice(1))
       .sort(),
   );
-  expect(everyCodec.size).toBe(191);
+  expect(everyCodec.size).toBe(192);
 });
 
 describe.each([...everyCodec])('%s', (typeName, codec) => {

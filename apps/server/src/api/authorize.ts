@@ -22,8 +22,9 @@ export function authorize<Request>(member: Member, row: MethodRow<Request>, requ
 
 /**
  * While a difference between members is undecided, nobody knows what a write would change or a linearizable read must
- * return. All else goes on, so that leases stay alive and the operator can look at the data, save it and remove a member.
- * An outvoted member shows no keys at all. If its users are wrong, it cannot tell who may change the cluster either.
+ * return. All else goes on, so that leases stay alive and the operator can look at the data, save it and remove a
+ * member. An outvoted member shows no keys at all. If its users are wrong, it cannot tell who may change the cluster
+ * either.
  */
 function requireTrusted<Request>({ agreement }: Member, row: MethodRow<Request>): void {
   const isWrite = row.entry !== undefined && row.entry !== 'alarm' && !row.onlyReads;

@@ -52,10 +52,11 @@ function permit(pipeline: Pipeline, range: Keys, call: Call): Promise<void> | un
       resolve();
     },
     failed(error) {
-      // A refusal would be final. When the member stops or is outvoted, the client opens its stream again at another one.
+      // A refusal would be final. When the member stops or is outvoted, the client opens its stream again at another
+      // one.
       if (toEtcdError(error).code === StatusCode.Unavailable) (call as StreamCall).fail(error);
-      // A Go client with a password logs in before each stream. It takes its connections in turn, so with two of them it
-      // would come back to this one for ever.
+      // A Go client with a password logs in before each stream. It takes its connections in turn, so with two of them
+      // it would come back to this one for ever.
       if (pipeline.member.state.damage.isOutvoted && call.header('token')) call.peer.goAway?.();
       reject(error);
     },

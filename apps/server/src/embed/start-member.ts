@@ -51,8 +51,8 @@ export interface EmbeddedMember extends AsyncDisposable {
 
 /**
  * Starts a member in this process and resolves when it serves clients. It is the only member of its cluster unless
- * `flags` say otherwise. Rejects with a ConfigError if an option or a flag is invalid, with the system's error if an address is in
- * use, and with the reason of `signal`. It then leaves nothing open.
+ * `flags` say otherwise. Rejects with a ConfigError if an option or a flag is invalid, with the system's error if an
+ * address is in use, and with the reason of `signal`. It then leaves nothing open.
  *
  * @example
  * ```ts

@@ -3,7 +3,9 @@ import { unsharedWith } from '../catalog/catalog.ts';
 import { headName, probePrefix, unsharedNoteName } from '../catalog/names.ts';
 import type { WriterContext } from './writer-context.ts';
 
-/** How often the other members are asked whether they have restarted, in milliseconds. That costs the target nothing. */
+/**
+ * How often the other members are asked whether they have restarted, in milliseconds. That costs the target nothing.
+ */
 const askEveryMs = 5000;
 /** A mount may change without a restart, so the probe is repeated after this many milliseconds. */
 const probeEveryMs = 600_000;

@@ -61,8 +61,10 @@ async function activeAlarms(transport: Transport, options: CallOptions | undefin
 
 async function* snapshotChunks(
   transport: Transport,
-  { allowStale = false, ...given }: SnapshotOptions,
+  asked: SnapshotOptions,
 ): AsyncGenerator<SnapshotChunk, void, undefined> {
+  refuseUnknown('snapshot', asked, 'snapshot');
+  const { allowStale = false, ...given } = asked;
   const options = allowStale ? given : { ...given, endpoint: await currentEndpoint(transport, given).catch(refuse) };
   for await (const { blob, remainingBytes, version } of readMessages(transport, rpcs.Snapshot, {}, options)) {
     yield { bytes: blob, remainingBytes, version };

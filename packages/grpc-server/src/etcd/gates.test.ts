@@ -18,14 +18,14 @@ it('nothing is served until the cluster version is decided', async () => {
   });
 });
 
-it('a learner serves its status, snapshots, defragmentation and serializable ranges, and nothing else', async () => {
+it('a learner serves its status, members, snapshots, defragmentation and serializable ranges, and nothing else', async () => {
   const client = new LocalClient();
   client.backend.state.learner = true;
   const refused = { code: StatusCode.FailedPrecondition, message: 'etcdserver: rpc not supported for learner' };
   await expect(client.call(Put, { key })).rejects.toMatchObject(refused);
   await expect(client.call(Range, { key })).rejects.toMatchObject(refused);
-  await expect(client.call(MemberList)).rejects.toMatchObject(refused);
   await expect(client.open(Watch).next()).rejects.toMatchObject(refused);
+  expect((await client.call(MemberList)).members).toHaveLength(1);
   await expect(client.call(Range, { key, serializable: true })).resolves.toBeDefined();
   await expect(client.call(Status)).resolves.toMatchObject({ version: '3.7.1' });
   expect((await client.stream(Snapshot).rest()).length).toBeGreaterThan(1);

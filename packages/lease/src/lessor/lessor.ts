@@ -1,11 +1,11 @@
 import type { Backend, LeaseKeeper } from '@quorate/mvcc-store';
 import { ShardedMap } from '@quorate/mvcc-store/internal';
 import { type Clock, exponentialBounds, type Failpoints, Histogram, knob, Listeners, mark } from '@quorate/ports';
-import { fieldTag, LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { type Account, allAtOnce, type HeldBytes, Sharing, type Slices } from '@quorate/sharing';
 import { LeaseError } from '../lease-error.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { deadlineSpreader, Expiry } from './expiry.ts';
+import { bytesOf, encodingOf } from './key-bytes.ts';
 import { KeyChecks, type RangeCheck } from './key-checks.ts';
 import { deleteLease, Lease, type LeaseTable, readLeases, type StoredLeases, saveLease, type Term } from './lease.ts';
 import type { Checkpoint, LeaseInfo, LessorOptions } from './lessor-options.ts';
@@ -21,7 +21,6 @@ const ttlBounds = exponentialBounds(1, 2, 24);
 const unspreadLeases = knob('unspreadLeases', 1_000, 2);
 /** What an item of an unfinished list takes in memory, roughly. */
 const itemBytes = 100;
-const keysTag = fieldTag(LeaseTimeToLiveResponse, 'keys');
 
 /**
  * Manages leases, their keys and their expiry. Every member stores all leases, but they expire only on the primary (the
@@ -417,35 +416,4 @@ function* until<Result>(isOver: () => boolean, slices: Generator<void, Result>):
     yield;
   }
   return undefined;
-}
-
-/** Converts the keys together, which is several times faster than one by one. */
-function bytesOf(chunk: KeyChunk): Uint8Array[] {
-  const bytes = Buffer.from(chunk.join(''), 'latin1');
-  let end = 0;
-  return chunk.map(({ length }) => {
-    end += length;
-    return bytes.subarray(end - length, end);
-  });
-}
-
-function encodingOf(chunk: KeyChunk): [Uint8Array] {
-  let text = '';
-  let prefix = '';
-  let prefixedLength = -1;
-  for (const key of chunk) {
-    // Neighbours often have the same length.
-    if (key.length !== prefixedLength) prefix = prefixOf(key.length);
-    prefixedLength = key.length;
-    text += prefix + key;
-  }
-  return [Buffer.from(text, 'latin1')];
-}
-
-/** The field's tag, and a length as a varint. */
-function prefixOf(length: number): string {
-  let prefix = String.fromCharCode(keysTag);
-  let rest = length;
-  for (; rest > 127; rest >>>= 7) prefix += String.fromCharCode((rest & 127) | 128);
-  return prefix + String.fromCharCode(rest);
 }

@@ -146,7 +146,9 @@ export async function* readKeys<Item extends { readonly key: Uint8Array }, Store
   }
 }
 
-/** Whether a key has the value and the lease that a write gives it. `undefined` stands for a key that does not exist. */
+/**
+ * Whether a key has the value and the lease that a write gives it. `undefined` stands for a key that does not exist.
+ */
 export function isAsWritten(
   stored: StoredKey | undefined,
   { value, lease }: Pick<PlannedWrite, 'value' | 'lease'>,

@@ -118,8 +118,8 @@ export class RecordReader {
   }
 
   /**
-   * The part of the file in which the frame at which `take` stopped must lack something, if missing bytes are to explain
-   * this outcome: its length, else the beginning of its record, else the record's header, else its data.
+   * The part of the file in which the frame at which `take` stopped must lack something, if missing bytes are to
+   * explain this outcome: its length, else the beginning of its record, else the record's header, else its data.
    */
   faultyPart(outcome: ReadOutcome): { readonly start: number; readonly end: number } {
     const { bytes, offset } = this;
@@ -131,7 +131,9 @@ export class RecordReader {
     return { start: record, end: outcome === 'record' ? end : Math.min(end, record + headerBytesMax) };
   }
 
-  /** Whether the window has the sector with this position of the file, and only zeros from there to the sector's end. */
+  /**
+   * Whether the window has the sector with this position of the file, and only zeros from there to the sector's end.
+   */
   isZeroToSectorEnd(offset: number): boolean {
     const at = offset - this.#windowOffset;
     return at < this.bytes.length && this.#hasLostSector(at, at + 1);

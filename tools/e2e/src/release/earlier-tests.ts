@@ -184,7 +184,9 @@ export class EarlierTests implements Disposable {
   }
 }
 
-/** Takes the step that the changelog asks of programs that embed a member, so that their tests check everything else. */
+/**
+ * Takes the step that the changelog asks of programs that embed a member, so that their tests check everything else.
+ */
 function withUpgradeSteps(code: string): string {
   if (!/^import .*\bstartMember\b.*'(@quorate\/server|\.\/start-member\.ts|.*\/embed\/.*)';$/m.test(code)) return code;
   return `${code.replace(/\bstartMember\(/g, 'startInMemoryByDefault(')}

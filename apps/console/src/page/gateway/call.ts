@@ -25,7 +25,9 @@ const timeoutMsDefault = 10_000;
 export const codeStorage = 'quorate-code';
 
 export interface CallOptions {
-  /** The id, in hexadecimal, of the member that should answer, or `leader`. Defaults to the one that serves this page. */
+  /**
+   * The id, in hexadecimal, of the member that should answer, or `leader`. Defaults to the one that serves this page.
+   */
   readonly member?: string | undefined;
   readonly signal?: AbortSignal | undefined;
   /** 0 for no limit. */

@@ -73,7 +73,10 @@ export async function wholeHistory(key: Uint8Array, signal: AbortSignal): Promis
 /** Number of deleted keys to list. Each needs a request. */
 const deletedMax = 100;
 
-/** Finds the keys with a text in their name that were deleted since the last compaction and are still gone, newest first. */
+/**
+ * Finds the keys with a text in their name that were deleted since the last compaction and are still gone, newest
+ * first.
+ */
 export async function findDeleted(
   text: string,
   ranges: readonly KeyRange[],

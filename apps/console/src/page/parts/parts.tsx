@@ -118,8 +118,8 @@ export function Dialog({ title, children, onClose, onEscape, wide = false }: Dia
 }
 
 /**
- * A button may have taken the place of the one that was pressed, as *Write* does after *Review*. So the second click of a
- * double click does nothing in a dialog.
+ * A button may have taken the place of the one that was pressed, as *Write* does after *Review*. So the second click of
+ * a double click does nothing in a dialog.
  */
 function ignoreSecondClick(event: MouseEvent): void {
   if (event.detail < 2 || !(event.target as Element).closest('button')) return;

@@ -24,7 +24,9 @@ it('a member without a console has no history of metrics, and the bundle lacks n
 
 it('a history that cannot be read is named as what is missing', async () => {
   const text = 'The bundle lacks the history of the metrics of m1: timed out.';
-  expect((await filesIfHistoryFails('timed out')).findings).toEqual([{ level: 'unchecked', text, seen: text }]);
+  expect((await filesIfHistoryFails('timed out')).findings).toEqual([
+    { level: 'unchecked', text, seen: text, steps: [] },
+  ]);
 });
 
 it('a file that is overwritten becomes private', async () => {

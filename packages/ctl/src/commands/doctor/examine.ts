@@ -98,7 +98,9 @@ async function withoutMembers(
   return { view: undefined, findings: [finding, ...recoveryFindingsOf(metrics)], metrics };
 }
 
-/** The members that the given endpoints list in their metrics. Any of them may be a better survivor, so all are asked. */
+/**
+ * The members that the given endpoints list in their metrics. Any of them may be a better survivor, so all are asked.
+ */
 async function viewOf(source: MemberSource, given: readonly EndpointMetrics[]): Promise<ClusterView> {
   const { members } = leaderlessView(given.map(({ text }) => text));
   const urls = members.flatMap(({ clientUrls, unreadyMetrics }) => (unreadyMetrics === undefined ? clientUrls : []));

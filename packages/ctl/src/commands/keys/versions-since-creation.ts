@@ -9,8 +9,9 @@ export interface Versions {
 }
 
 /**
- * Reads up to `limit` versions of a key backwards, each at the revision before the next. Unlike a watch, that costs etcd
- * nothing, however large it is. It ends where the key was created, because no read tells when it was deleted before.
+ * Reads up to `limit` versions of a key backwards, each at the revision before the next. Unlike a watch, that costs
+ * etcd nothing, however large it is. It ends where the key was created, because no read tells when it was deleted
+ * before.
  */
 export async function versionsSinceCreation(
   client: EtcdClient,

@@ -1,5 +1,5 @@
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
-import { type Clock, type Logger, Periodic, RepeatedWarning } from '@quorate/ports';
+import { assert, type Clock, type Logger, Periodic, RepeatedWarning } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import { urlsOf } from '../../boot/join/bootstrap.ts';
 import type { Callers, InitialCluster, PeerAddress } from '../../boot/join/joiner.ts';
@@ -103,6 +103,7 @@ export class OriginCheck {
       await this.#look(true);
     }
     if (this.#hasYielded || this.#periodic.isStopped) return false;
+    assert(member.databaseNotes.notes.yielded === undefined, 'one cluster per id: a member that has yielded is down');
     await gate.settle(member.leadership.leaderId);
     return !this.#hasYielded;
   }

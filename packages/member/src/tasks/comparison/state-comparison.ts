@@ -29,8 +29,8 @@ interface Seen extends Differences {
 }
 
 /**
- * Compares the members, users, roles and leases with those of the other members. Users, roles and leases are judged like
- * keys. Different lists of members are only reported, because they also differ on what a majority is.
+ * Compares the members, users, roles and leases with those of the other members. Users, roles and leases are judged
+ * like keys. Different lists of members are only reported, because they also differ on what a majority is.
  */
 export class StateComparison {
   readonly #member: Replica;
