@@ -21,6 +21,7 @@ export { gatewayMethod } from './gateway/routes.ts';
 
 // For the peer port.
 
+export { isKnownHost } from './http/access-control.ts';
 export { identify, verifiedCertificate } from './listener/socket-peer.ts';
 
 // For `quoratectl shadow`.

@@ -6,6 +6,7 @@ export { ForeignPeers } from './foreign-peers.ts';
 export { type ClientTls, PeerHttp, type PeerHttpOptions } from './http/peer-request.ts';
 export { HttpPeerTransport, type HttpPeerTransportOptions } from './http-peer-transport.ts';
 export type { PeerIdentity } from './identity/peer-identity.ts';
+export { Tickets } from './identity/tickets.ts';
 export { type PeerListenerOptions, peerRequestListener } from './listener/peer-request-listener.ts';
 export {
   type HashProvenance,

@@ -120,6 +120,12 @@ const intruders = (combination: Combination, outcome: Outcome) =>
     names.filter((name) => unwanted(combination, url).includes(name)).map((name) => `${name} at ${url}`),
   );
 
+/** etcd then admits callers that the probes cannot be: those with a certificate of any public authority. */
+const trustsPublicAuthorities = ({ urls, flags }: Combination) =>
+  urls.some((url) => url.endsWith('s')) &&
+  flags.includes('client-cert-auth') &&
+  !flags.some((name) => /^(trusted-ca-file|allowed-)/.test(name));
+
 /** Where we differ from etcd without protecting less, by title, and the words of the reference that say so. */
 const differences: readonly (readonly [RegExp, string])[] = [
   [/^grpc-proxy at any with auto-tls trusted-ca-file/, 'accepts `--auto-tls` with a CA'],
@@ -192,7 +198,8 @@ describe.runIf('path' in findRealEtcd('etcd', '3.7'))('a TLS flag protects or st
     const [ours, theirs] = await Promise.all([start('quorate'), start('etcd')]);
     expect(intruders(combination, ours)).toEqual([]);
     // Where etcd lets in whom the flags exclude, it is no model.
-    if (intruders(combination, theirs).length === 0) expectLikeEtcd(title, ours, theirs);
+    if (trustsPublicAuthorities(combination)) expect(ours).toBe(refusal);
+    else if (intruders(combination, theirs).length === 0) expectLikeEtcd(title, ours, theirs);
   });
 
   it.each(titled(sampleOf(clients, 4, ['discovery at https with insecure-skip-tls-verify'])))(

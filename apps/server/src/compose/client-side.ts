@@ -21,6 +21,7 @@ import type { Failpoints, Logger } from '@quorate/ports';
 import { methodRows, metricsOfUnreadyMember } from '@quorate/protocol/internal';
 import type { Sharing } from '@quorate/sharing';
 import type { Activity } from '../activity/activity.ts';
+import { ownHostsOf } from '../admission/browser-check.ts';
 import type { CallRecords } from '../api/call-records.ts';
 import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
@@ -197,6 +198,7 @@ export class ClientSide {
             accessControl: {
               corsOrigins: corsOrigins && [...corsOrigins],
               hostWhitelist: hostWhitelist && [...hostWhitelist],
+              ownHosts: ownHostsOf(this.#config),
             },
             ready: this.#ready.promise,
             earlyTarget: metricsOfUnreadyMember,

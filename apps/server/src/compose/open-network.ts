@@ -1,12 +1,14 @@
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { lookUpHost } from '@quorate/discovery/internal';
-import { announcedEntryKinds, type Member, type MemberState } from '@quorate/member';
+import { announcedEntryKinds, decodeMembers, type Member, type MemberState } from '@quorate/member';
 import type { Network, Services } from '@quorate/member/internal';
-import { HttpPeerTransport, PeerHttp } from '@quorate/peer';
+import { HttpPeerTransport, PeerClient, PeerHttp } from '@quorate/peer';
 import { type Clock, type Disk, type Failpoints, pause, silentLogger } from '@quorate/ports';
 import { clusterVersionMin, etcdVersion, hexId } from '@quorate/protocol';
 import type { Sharing } from '@quorate/sharing';
 import { hasWal } from '@quorate/wal';
+import { ownHostsOf } from '../admission/browser-check.ts';
+import { MemberProof } from '../admission/member-proof.ts';
 import { urlTexts } from '../config/etcd-url.ts';
 import type { ConfigFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
@@ -39,6 +41,9 @@ import { reportStart } from './report-start.ts';
 /** Time from binding the peer port until the members of a running cluster have called, in milliseconds: three tries. */
 const callsMs = 350;
 
+/** Time for a member to list the others, in milliseconds. */
+const listMsMax = 3_000;
+
 interface Surroundings {
   readonly clock: Clock;
   readonly disk: Disk;
@@ -59,7 +64,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
   const tracing =
     config.tracing && (await MemberTracing.open(config.tracing, clock, log.named('tracing/member-tracing.ts')));
   const clients = new ClientSide(config, tls.clientListener, sharing, log.named('compose/client-side.ts'), failpoints);
-  const peerSide = new PeerSide(log.named('compose/peer-side.ts'), sharing, clients.admit);
+  const peerSide = new PeerSide(log.named('compose/peer-side.ts'), sharing, clients.admit, ownHostsOf(config));
   let state: MemberState | undefined;
   const filesBytes = () => (memoryDisk && state?.sizeBytes) ?? 0;
   const measure = () => calculatedUse(state?.store.keyCount ?? 0, sharing.clients.bytes + filesBytes());
@@ -120,7 +125,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
       return tracing?.transport(transport) ?? transport;
     },
     remote: remoteMembers(http),
-    peers: remotePeers(http, self, tls.clientDialer, patientResolver(logger)),
+    peers: remotePeers(http, self, tls.clientDialer, peerSide.tickets, patientResolver(logger)),
     async discover(signal) {
       const found = await findFounders(config, logger, signal);
       await verifyBootstrap(found, patientResolver(logger));
@@ -156,11 +161,20 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
     },
     servePeers(member, backups) {
       const version = () => JSON.stringify({ ...versionsOf(member), etcdserver: member.version.offeredVersion });
+      const peers = new PeerClient(http);
+      const proof = new MemberProof({
+        state: member.state,
+        clock,
+        mayBeOfClient: (certificate) => tls.mayBeOfClient(certificate),
+        ownName: () => tls.peerDialer?.commonName,
+        membersAt: async (urls) => decodeMembers((await peers.members(urls, listMsMax)).members),
+      });
       peerSide.serve(
         transport,
         {
           ...peerRequests(member, version, failpoints),
-          ...databaseRequests(config, member),
+          ...databaseRequests(config, member, (request) => proof.isOfMember(request), peers),
+          admit: (request) => proof.requireNoClient(request),
           gateway: () => ownGateway(config, tls.clientListener),
           ...(backups && { backupTarget: (probe) => backups.report(probe) }),
           milestones: () => JSON.stringify(backups?.milestones ?? {}),

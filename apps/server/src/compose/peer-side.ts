@@ -1,5 +1,6 @@
 import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createNetServer, type Server as NetServer, type Socket } from 'node:net';
+import { TLSSocket } from 'node:tls';
 import {
   answerInOrder,
   cleanTarget,
@@ -10,9 +11,10 @@ import {
   sniffTls,
   TlsEntrance,
 } from '@quorate/grpc-server';
-import { ForeignPeers, type HttpPeerTransport, type PeerRequests, peerRequestListener } from '@quorate/peer';
+import { ForeignPeers, type HttpPeerTransport, type PeerRequests, peerRequestListener, Tickets } from '@quorate/peer';
 import { type Logger, RepeatedWarning } from '@quorate/ports';
 import { limits, type Sharing } from '@quorate/sharing';
+import { isRebound } from '../admission/browser-check.ts';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerTls } from '../tls/server-tls.ts';
 import { directBody } from './direct-body.ts';
@@ -28,6 +30,7 @@ const handshakeTimeoutMs = 10_000;
 /** The peer listeners. They are bound before the member exists that answers their requests. */
 export class PeerSide {
   readonly callers = new ForeignPeers({ monotonicMs: () => performance.now() });
+  readonly tickets = new Tickets();
   readonly #http: Server;
   readonly #servers: NetServer[] = [];
   readonly #stops: (() => void)[] = [];
@@ -41,7 +44,12 @@ export class PeerSide {
   };
 
   /** `admitAsClient` lends the files of clients to members that need more connections. */
-  constructor(logger: Logger, sharing: Sharing, admitAsClient?: (socket: Socket) => boolean) {
+  constructor(
+    logger: Logger,
+    sharing: Sharing,
+    admitAsClient?: (socket: Socket) => boolean,
+    ownHosts: readonly string[] = [],
+  ) {
     this.#logger = logger;
     this.#sharing = sharing;
     const rejections = new RepeatedWarning((count) =>
@@ -53,7 +61,12 @@ export class PeerSide {
     );
     this.#connections = new PeerConnections(() => rejections.add(), undefined, admitAsClient);
     this.#http = createServer({ keepAliveTimeout: 60_000, headersTimeout: headersTimeoutMs, requestTimeout: 0 });
-    answerInOrder(this.#http, (request, response) => this.#answer(request, response));
+    answerInOrder(this.#http, (request, response) => {
+      const isPlain = !((request.socket as unknown as PacedSocket).socket instanceof TLSSocket);
+      if (isPlain && isRebound(request, ownHosts)) response.writeHead(421).end('call the member by its peer URL\n');
+      else if (this.tickets.confirms(request.url ?? '')) response.writeHead(204).end();
+      else this.#answer(request, response);
+    });
     // Node starts to enforce connection timeouts on this event.
     this.#http.emit('listening');
   }

@@ -1,7 +1,7 @@
 import { respellUrls } from '@quorate/discovery/internal';
 import { decodeMembers, encodeMember } from '@quorate/member';
 import type { Peers } from '@quorate/member/internal';
-import { PeerClient, PeerError, type PeerHttp, type PeerIdentity } from '@quorate/peer';
+import { PeerClient, PeerError, type PeerHttp, type PeerIdentity, type Tickets } from '@quorate/peer';
 import type { ResolveHost } from '../identity/verify-bootstrap.ts';
 import { etcdSnapshot, openKeys } from '../repair/client-port.ts';
 import { refusalStatus } from '../replacement/replace-request.ts';
@@ -18,6 +18,7 @@ export function remotePeers(
   http: PeerHttp,
   self: OwnIdentity,
   tls: ClientTls | undefined,
+  tickets: Tickets,
   resolveHost?: ResolveHost,
 ): Peers {
   const client = new PeerClient(http);
@@ -63,7 +64,8 @@ export function remotePeers(
     async *fetchDatabase(urls, request, signal) {
       const { indexMin, ...ids } = request;
       try {
-        yield* client.database({ urls, identity: { ...self, ...ids }, indexMin, signal });
+        using issued = tickets.issue();
+        yield* client.database({ urls, identity: { ...self, ...ids }, indexMin, ticket: issued.ticket, signal });
       } catch (error) {
         if (!(error instanceof PeerError) || error.status !== 404) throw error;
         yield* etcdSnapshot(urls, request, signal, { http, tls });

@@ -1,5 +1,5 @@
 import type { Logger } from '@quorate/ports';
-import type { EtcdUrl } from '../config/etcd-url.ts';
+import { isReachable } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { requiresCertificates } from '../tls/require-protection.ts';
 
@@ -24,8 +24,4 @@ export function reportExposure(config: ServerConfig, isAuthEnabled: boolean, log
       },
     );
   }
-}
-
-function isReachable({ scheme, host }: EtcdUrl): boolean {
-  return !scheme.startsWith('unix') && !/^(localhost|127\.\d+\.\d+\.\d+|::1)$/.test(host);
 }

@@ -11,13 +11,14 @@ export interface CommandLine {
   readonly given: ReadonlyMap<FlagName, string>;
   readonly former: readonly FormerSetting[];
   readonly configFile: string;
+  readonly checkConfig: boolean;
   readonly version: boolean;
   readonly help: boolean;
   /** The first word that is not a flag; parsing stops there. */
   readonly stray: string | undefined;
 }
 
-const booleanSwitches = new Set(['version', 'help', 'h']);
+const booleanSwitches = new Set(['check-config', 'version', 'help', 'h']);
 
 /** Parses a member's flags. Throws a `ConfigError` with code `usage`. */
 export function parseCommandLine(words: readonly string[]): CommandLine {
@@ -45,6 +46,7 @@ export function parseCommandLine(words: readonly string[]): CommandLine {
     given,
     former: [...former.values()],
     configFile: switches.get('config-file') ?? '',
+    checkConfig: switches.get('check-config') === 'true',
     version: switches.get('version') === 'true',
     help: switches.get('help') === 'true' || switches.get('h') === 'true',
     stray: args[0],

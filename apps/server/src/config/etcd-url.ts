@@ -49,6 +49,11 @@ export function isSecure(url: EtcdUrl): boolean {
   return url.scheme === 'https' || url.scheme === 'unixs';
 }
 
+/** Whether other machines can connect to a URL that the server listens on. */
+export function isReachable({ scheme, host }: EtcdUrl): boolean {
+  return !scheme.startsWith('unix') && !/^(localhost|127\.\d+\.\d+\.\d+|::1)$/.test(host);
+}
+
 /** The URLs as text, as used in logs, identities and messages. */
 export function urlTexts(urls: readonly EtcdUrl[]): string[] {
   return urls.map((url) => url.text);

@@ -12,7 +12,7 @@ const introduction = `# Flags
 
 The flags are those of etcd 3.7.1; their [names in 3.5 and 3.6](coming-from-etcd.md#on-the-same-data-directories) work too.
 They can also be set by [environment variables or in a
-file](reference.md#environment-variables-and-configuration-file). There are also \`--config-file\`, \`--version\` and \`--help\`.`;
+file](reference.md#environment-variables-and-configuration-file). There are also \`--config-file\`, \`--check-config\`, \`--version\` and \`--help\`.`;
 
 /** The pages that explain the flags of a section. */
 const pages: Partial<Record<string, string>> = {

@@ -180,7 +180,7 @@ const security = {
   ),
   'host-whitelist': flag.list(
     '*',
-    'Host names accepted in HTTP requests without TLS; * allows all, but only if you set it. Unset, requests that look like DNS rebinding are refused.',
+    'Host names accepted in HTTP requests without TLS; * allows all, but only if you set it. Unset, browsers must use an address or a name of the member.',
   ),
   'tls-min-version': flag.string('TLS1.2', 'Minimum TLS version: TLS1.2 or TLS1.3.'),
   'tls-max-version': flag.string('', 'Maximum TLS version; the newest supported if empty.'),
@@ -298,10 +298,7 @@ export const flagSections = {
   Unsafe: unsafe,
 } as const;
 
-/**
- * Every flag of the server by name, except `config-file`, `version` and `help`, which determine how the configuration
- * is read.
- */
+/** Every flag of the server by name, except `config-file`, `check-config`, `version` and `help`. */
 export const flags = {
   ...member,
   ...clustering,

@@ -251,14 +251,31 @@ describe('the command line', () => {
       'Detected that checkpointing is enabled without persistence. Consider enabling feature gate LeaseCheckpointPersist',
     ],
     ['--memory-mlock', '--memory-mlock has no effect, because Node.js cannot lock memory'],
-    [
-      '--peer-auto-tls --peer-client-cert-auth',
-      '--peer-client-cert-auth refuses the certificates of --peer-auto-tls, so other members cannot connect',
-    ],
-    ['--peer-cert-allowed-cn=a', 'the allowed names have no effect, because no certificate is required'],
   ])('warns of %s', async (word, warning) => {
     expect(await messages(word.split(' '))).toContain(`warn: ${warning}`);
     expect(await messages([])).not.toContain(`warn: ${warning}`);
+  });
+
+  const [open, secure] = ['http://0.0.0.0:2379', 'https://0.0.0.0:2378'];
+  const listening = (urls: string) => `--advertise-client-urls=${open} --listen-client-urls=${urls}`;
+
+  it.each([
+    [`${listening(open)} --client-cert-auth`, `--client-cert-auth would keep nobody out of ${open}`],
+    [`${listening(`${open},http://localhost:1`)} --trusted-ca-file=ca`, `would keep nobody out of ${open},`],
+    ['--listen-peer-urls=http://0.0.0.0:2380 --peer-client-cert-auth', '--peer-client-cert-auth would keep nobody'],
+    [`${listening(secure)} --client-cert-auth`, 'public authority; set --trusted-ca-file'],
+    ['--listen-peer-urls=https://0.0.0.0:2380 --peer-auto-tls --peer-client-cert-auth', 'set --peer-trusted-ca-file'],
+  ])('refuses %s', async (words, reason) => {
+    expect(await plan(words.split(' '))).toMatchObject({ action: 'refuse', reason: expect.stringContaining(reason) });
+  });
+
+  it.each([
+    '--client-cert-auth',
+    `${listening(`${open},${secure}`)} --client-cert-auth --trusted-ca-file=ca`,
+    `${listening(secure)} --client-cert-auth --client-cert-allowed-hostname=app.example`,
+    '--listen-peer-urls=http://0.0.0.0:2380 --peer-trusted-ca-file=ca',
+  ])('accepts %s', async (words) => {
+    expect(await plan(words.split(' '))).toMatchObject({ action: 'serve' });
   });
 
   it('answers --version and --help', async () => {
@@ -516,6 +533,20 @@ describe('a configuration file', () => {
     expect(result).toMatchObject({ notices: expect.arrayContaining([expect.objectContaining({ fields })]) });
     const quiet = await plan(['--config-file=c.yml'], file('name: f'));
     expect(JSON.stringify(quiet)).not.toContain('ignored flags');
+  });
+
+  it('must have the protection that flags or variables beside it ask for', async () => {
+    const beside = (words: string[], text: string, environment = {}) =>
+      plan(['--config-file=c.yml', ...words], { ...file(text), environment });
+    expect(await beside(['--client-cert-auth'], 'name: f', { ETCD_BACKUP_TO: '/backups' })).toMatchObject({
+      action: 'refuse',
+      reason: expect.stringMatching(
+        /^(--client-cert-auth, ETCD_BACKUP_TO|ETCD_BACKUP_TO, --client-cert-auth) .* c\.yml$/,
+      ),
+    });
+    const inFile = 'client-transport-security: { client-cert-auth: true }';
+    expect(await beside(['--client-cert-auth'], inFile)).toMatchObject({ action: 'serve' });
+    expect(await beside([], 'name: f', { ETCD_CLIENT_CERT_AUTH: 'false' })).toMatchObject({ action: 'serve' });
   });
 
   it('is found through the environment', async () => {

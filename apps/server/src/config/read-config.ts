@@ -6,7 +6,8 @@ import { type Environment, environmentName, readEnvironment, unquoted } from './
 import { isSecure } from './etcd-url.ts';
 import { type FlagInput, type FlagName, type FlagValues, flagDefinition, flagNames } from './flags.ts';
 import { type FormerSetting, formerFlags, refuseRemovedBootstrap, withFormerSettings } from './former-flags.ts';
-import type { ServerConfig, TransportSecurity } from './server-config.ts';
+import { refuseIgnoredProtection, refuseOpenPorts } from './refuse-unprotected.ts';
+import type { ServerConfig } from './server-config.ts';
 import { flagsText, usageText } from './usage.ts';
 import { validateFlags } from './validate.ts';
 import { withoutSecrets } from './without-secrets.ts';
@@ -46,11 +47,13 @@ interface LogPlan {
   readonly notices: readonly ConfigNotice[];
   /** Whether a log format or level was chosen. If not, a person at a terminal gets plain sentences instead. */
   readonly isLogChosen: boolean;
+  /** Whether the program only says if a member could start. */
+  readonly isCheck: boolean;
 }
 
 /** Reads a member's whole configuration: the command line, and then a file if one is named, or else the environment. */
 export async function readConfig(input: ProgramInput): Promise<ProgramPlan> {
-  const log = { notices: [] as ConfigNotice[], isLogChosen: false };
+  const log = { notices: [] as ConfigNotice[], isLogChosen: false, isCheck: false };
   try {
     return await planFor(input, log);
   } catch (error) {
@@ -64,10 +67,11 @@ export async function readConfig(input: ProgramInput): Promise<ProgramPlan> {
 
 async function planFor(
   input: ProgramInput,
-  log: { readonly notices: ConfigNotice[]; isLogChosen: boolean },
+  log: { readonly notices: ConfigNotice[]; isLogChosen: boolean; isCheck: boolean },
 ): Promise<ProgramPlan> {
   const { notices } = log;
   const commandLine = parseCommandLine(input.words);
+  log.isCheck = commandLine.checkConfig;
   if (commandLine.help) return { action: 'print', stdout: flagsText(), stderr: `${usageText}\n`, exitCode: 0 };
   if (commandLine.stray !== undefined) throw new ConfigError('invalid', `"${commandLine.stray}" is not a valid flag`);
   if (commandLine.version) return { action: 'print', stdout: input.versionText(), stderr: '', exitCode: 0 };
@@ -82,8 +86,10 @@ async function planFor(
   log.isLogChosen = given.has('log-format') || given.has('log-level');
   const values = flagValues(given);
   const names = new Set(given.keys());
+  if (configFile !== '') refuseIgnoredProtection(configFile, values, commandLine, input.environment);
   validateFlags(values, names);
   const config = buildConfig(values, names);
+  refuseOpenPorts(config);
   refuseRemovedBootstrap(read.former, config.walDir);
   notices.push(...adviceFor(config, values, names));
   return { action: 'serve', config, ...log };
@@ -205,16 +211,8 @@ function adviceFor(config: ServerConfig, values: FlagValues, given: ReadonlySet<
         'Detected that checkpointing is enabled without persistence. Consider enabling feature gate LeaseCheckpointPersist',
     });
   }
-  notices.push(...namesWithoutEffect(config.clientTls, ''), ...namesWithoutEffect(config.peerTls, 'peer-'));
   const { peerTls, initialAdvertisePeerUrls } = config;
   const verifiesPeers = peerTls.clientCertAuth || peerTls.trustedCaFile !== '';
-  if (peerTls.auto && peerTls.certFile === '' && peerTls.clientCertAuth && peerTls.trustedCaFile === '') {
-    notices.push({
-      level: 'warn',
-      message: '--peer-client-cert-auth refuses the certificates of --peer-auto-tls, so other members cannot connect',
-      fields: { 'what-to-do': 'remove that flag, which etcd ignores here, or use certificates of a CA' },
-    });
-  }
   if (config.autoReplace && !(verifiesPeers && initialAdvertisePeerUrls.some(isSecure))) {
     notices.push({
       level: 'warn',
@@ -232,17 +230,4 @@ function adviceFor(config: ServerConfig, values: FlagValues, given: ReadonlySet<
     });
   }
   return notices;
-}
-
-/** Only clients that must present a certificate are asked for it, so only their names can be checked. */
-function namesWithoutEffect(tls: TransportSecurity, prefix: '' | 'peer-'): ConfigNotice[] {
-  const names = [...tls.allowedCommonNames, ...tls.allowedHostnames];
-  if (names.length === 0 || tls.clientCertAuth || tls.trustedCaFile !== '') return [];
-  return [
-    {
-      level: 'warn',
-      message: 'the allowed names have no effect, because no certificate is required',
-      fields: { names, 'what-to-do': `set ${prefix}client-cert-auth` },
-    },
-  ];
 }

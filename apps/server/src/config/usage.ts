@@ -15,6 +15,9 @@ export const usageText = `Usage:
   quorate grpc-proxy start [flags]
     Serve many clients through a few connections to the members, combining their watches and leases.
 
+  quorate --check-config [flags]
+    Check whether a member could start with these flags and their files, and change nothing.
+
   quorate --version
     Show the versions.
 

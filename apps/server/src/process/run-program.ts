@@ -34,6 +34,10 @@ export async function runProgram(start: StartServer): Promise<void> {
     return startupFiles.readFileSync(path);
   });
   if (plan.action === 'print') return await endProgram(plan.exitCode, plan);
+  if (plan.isCheck) {
+    const result = await (await import('../start-check/check-config.ts')).checkConfig(plan);
+    return await endProgram(result.exitCode, result);
+  }
   const log = terminalLog(plan) ?? openLogOrEnd(plan.action === 'serve' ? plan.config.log : defaultLog);
   guardProcess(log);
   const logger = log.named('process/run-program.ts');

@@ -1,11 +1,11 @@
 import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { listsHost } from '@quorate/certificates';
-import { commonNameOf, type PacedSocket } from '@quorate/grpc-server';
-import { verifiedCertificate } from '@quorate/grpc-server/internal';
+import { commonNameOf } from '@quorate/grpc-server';
 import { type ClusterMember, decodeMember, type Member, MemberError } from '@quorate/member';
 import { refusalOf } from '@quorate/member/internal';
 import { PeerRequestError } from '@quorate/peer';
+import { certificateOf } from '../admission/member-proof.ts';
 import { parseEtcdUrl } from '../config/etcd-url.ts';
 
 /** The statuses of a `ReplacementRefusal`. After any other error, the member that asks tries the next one. */
@@ -19,7 +19,7 @@ export async function answerReplaceRequest(
   request: IncomingMessage,
 ): Promise<void> {
   if (!isAllowed) throw new PeerRequestError(refusalStatus.final, 'another member runs without --auto-replace');
-  const certificate = verifiedCertificate((request.socket as unknown as PacedSocket).socket);
+  const certificate = certificateOf(request);
   if (!certificate) {
     const reason = 'it needs a peer certificate that the others verify (--peer-trusted-ca-file)';
     throw new PeerRequestError(refusalStatus.final, reason);

@@ -15,11 +15,15 @@ const listsOf = (of: ServerConfig) => [
 
 const isWildcard = (host: string) => host === '0.0.0.0' || host === '::' || host === '';
 
-/** Rejects unless the planned addresses can be bound. A socket keeps listening on one that the machine has lost. */
-export async function requireBindable(running: ServerConfig, planned: ServerConfig): Promise<void> {
+/**
+ * Rejects unless the planned addresses can be bound. A socket keeps listening on one that the machine has lost. If it
+ * is not known how a member is `running`, it may have any of the ports.
+ */
+export async function requireBindable(running: ServerConfig | undefined, planned: ServerConfig): Promise<void> {
   const shared = sharedAddress(planned);
-  if (shared && !sharedAddress(running)) throw new Error(`two of its listeners would need the port of ${shared.text}`);
-  const own = listsOf(running).flatMap((urls) => urls.map(({ port }) => port));
+  if (shared && !(running && sharedAddress(running)))
+    throw new Error(`two of its listeners would need the port of ${shared.text}`);
+  const own = listsOf(running ?? planned).flatMap((urls) => urls.map(({ port }) => port));
   for (const { host, port } of listsOf(planned).flat()) {
     const isOwn = own.includes(port) || planned.socketReusePort;
     if (isIP(host) === 0 || (isOwn && (isWildcard(host) || host === '127.0.0.1'))) continue;

@@ -1,21 +1,15 @@
-import { EncryptionKey } from '@quorate/backup';
 import type { MemberState } from '@quorate/member';
 import type { HttpPeerTransport } from '@quorate/peer';
-import { silentLogger, splitList } from '@quorate/ports';
 import { readUrl } from '@quorate/ports/internal';
-import { tokenSettings } from '../auth/token-settings.ts';
-import { isSecure } from '../config/etcd-url.ts';
 import type { ConfigFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { dialOptions } from '../tls/client-tls.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
-import { requireProtection } from '../tls/require-protection.ts';
-import { plannedTls } from '../tls/tls-from-config.ts';
-import { loadTlsMaterial, type TlsSources } from '../tls/tls-material.ts';
 import { isListening, requireBindable } from './check-addresses.ts';
-import { requireAcceptable, requireAcceptableToClients } from './check-certificates.ts';
-import { mayOpen, requireAppendable, requireFiles, requireWritable } from './check-directories.ts';
+import { requireAcceptable } from './check-certificates.ts';
+import { requireFiles, requireWritable } from './check-directories.ts';
 import { checkPeers, type Dialing } from './check-peers.ts';
+import { loadTls, requireKeys, requireLogs, stepsInto } from './check-settings.ts';
 import type { StartProblem } from './start-check.ts';
 import { StartFiles } from './start-files.ts';
 
@@ -46,19 +40,14 @@ export class StartRehearsal {
   /** Resolves with the first problem of each step, also if a file system hangs. Runs must not overlap. */
   async run(): Promise<StartProblem[]> {
     const problems: StartProblem[] = [];
-    const step = <Result>(check: StartProblem['check'], work: Promise<Result>) =>
-      work.catch(({ message, cause }: Error) => {
-        // etcd's text for token keys does not name the file.
-        const detail = check === 'keys' && cause instanceof Error && !message.includes(cause.message);
-        return void problems.push({ check, text: detail ? `${message}: ${cause.message}` : message });
-      });
+    const step = stepsInto(problems);
     const { tls, transport, isInMemory } = this.#running;
     const config = (await step('configuration', this.#configuration())) ?? this.#running.config;
     await step('certificates', this.#tls(config, 'client'));
     // With unusable files, the peers still need to know whether this member would reach them after their restart.
     const dialer = (await step('certificates', this.#tls(config, 'peer'))) ?? tls.peerDialer?.peerOptions();
     const peers = checkPeers(transport, { tls: dialer, localAddress: this.#running.localAddressOf(config) });
-    await step('keys', this.#keys(config));
+    await step('keys', requireKeys(this.#files, config));
     if (!isInMemory) await step('directories', this.#directories());
     if (!isInMemory) await step('files', this.#dataAndLogs(config));
     await step('addresses', this.#addresses(config));
@@ -78,23 +67,10 @@ export class StartRehearsal {
 
   /** Resolves with the options for connections, unless they are those in effect. */
   async #tls(config: ServerConfig, side: 'client' | 'peer'): Promise<Dialing['tls']> {
-    const { listenPeerUrls, listenClientUrls, listenClientHttpUrls, listenMetricsUrls } = config;
-    const isPeer = side === 'peer';
-    const urls = isPeer ? listenPeerUrls : [...listenClientUrls, ...listenClientHttpUrls, ...listenMetricsUrls];
-    if (!isPeer && !urls.some(isSecure)) return undefined;
-    const { listener, dialer, selfSigned } = plannedTls(config, side);
-    requireProtection(urls, isPeer ? config.peerTls : config.clientTls, listener !== undefined, isPeer ? 'peer-' : '');
-    // A start replaces them if they are missing or unusable.
-    for (const path of selfSigned) await this.#files.at(path, () => mayOpen(path, 'r'));
-    const served = listener && (await this.#material(`${side} listener`, listener));
-    const presented = dialer && (await this.#material(`${side} dialer`, dialer.sources));
-    try {
-      if (!isPeer && served?.own)
-        requireAcceptableToClients(served.own, this.#firstClientCertificate, config.advertiseClientUrls);
-    } catch (cause) {
-      throw new Error(`clients would refuse ${listener?.certFile}: ${(cause as Error).message}`, { cause });
-    }
-    if (!isPeer || !dialer || !presented || selfSigned.length > 0) return undefined;
+    const loaded = await loadTls(this.#files, config, side, this.#firstClientCertificate);
+    if (side === 'client' || !loaded) return undefined;
+    const { listener, dialer, served, presented, isSelfSigned } = loaded;
+    if (!dialer || !presented || isSelfSigned) return undefined;
     const { tls, transport, membership } = this.#running;
     const peers = [...transport.counters().keys()];
     // Peers try the certificate in effect with their own checks, unless they run etcd.
@@ -110,20 +86,6 @@ export class StartRehearsal {
     return dialOptions(dialer, presented);
   }
 
-  #material(name: string, sources: TlsSources) {
-    const paths = [sources.certFile, sources.keyFile, sources.trustedCaFile, sources.crlFile];
-    return this.#files.parse(name, paths, sources, (read) => loadTlsMaterial(sources, undefined, [], read));
-  }
-
-  async #keys({ authToken, authTokenTtlSeconds: ttl, backup }: ServerConfig): Promise<void> {
-    const paths = splitList(authToken).flatMap((option) => /^(?:pub|priv)-key=(.*)/s.exec(option)?.[1] ?? []);
-    await this.#files.parse('tokens', paths, authToken, (read) => tokenSettings(authToken, ttl, silentLogger, read));
-    if (!backup?.keyFile) return;
-    await this.#files
-      .parse('backups', [backup.keyFile], undefined, (read) => EncryptionKey.parse(read(backup.keyFile)))
-      .catch(({ message }: Error) => Promise.reject(new Error(`--backup-key-file cannot be used: ${message}`)));
-  }
-
   /** Those in which the running member creates snapshots and segments. */
   async #directories(): Promise<void> {
     const { dataDir, walDir } = this.#running.config;
@@ -132,13 +94,13 @@ export class StartRehearsal {
     }
   }
 
-  async #dataAndLogs({ dataDir, walDir, log, auditLog }: ServerConfig): Promise<void> {
+  async #dataAndLogs(config: ServerConfig): Promise<void> {
+    const { dataDir, walDir } = config;
     const [memberDir, snapDir] = [`${dataDir}/member`, `${dataDir}/member/snap`];
     await this.#files.at(walDir, () => requireFiles(walDir, '.wal'));
     await this.#files.at(snapDir, () => requireFiles(snapDir, 'db'));
     await this.#files.at(memberDir, () => requireWritable(memberDir));
-    const outputs = [...log.outputs.filter((name) => name !== 'stderr' && name !== 'stdout'), auditLog?.path ?? []];
-    for (const path of outputs.flat()) await this.#files.at(path, () => requireAppendable(path));
+    await requireLogs(this.#files, config);
   }
 
   async #addresses(config: ServerConfig): Promise<void> {

@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext, type PeerCertificate, type SecureContext } from 'node:tls';
 import { checkServerName, type TlsConnectOptions } from '@quorate/certificates';
+import { commonNameOf } from '@quorate/grpc-server';
 import type { Logger } from '@quorate/ports';
 import type { TlsMaterial, TlsSources, UsedCertificate } from './tls-material.ts';
 import { type CertificatePolicy, policyProblem } from './verify-peer-certificate.ts';
@@ -46,6 +47,12 @@ export class ClientTls {
     const secureContext = this.#contexts.get(current) ?? createSecureContext(current.context);
     this.#contexts.set(current, secureContext);
     return { ...this.options(), secureContext };
+  }
+
+  /** That of the certificate which it presents. */
+  get commonName(): string | undefined {
+    const { own } = this.#material.current;
+    return own && commonNameOf(own.toLegacyObject());
   }
 
   /** The certificates of the files in effect. */

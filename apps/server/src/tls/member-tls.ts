@@ -1,3 +1,4 @@
+import type { X509Certificate } from 'node:crypto';
 import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
@@ -15,9 +16,11 @@ export class MemberTls {
   readonly clientListener: ServerTls | undefined;
   readonly clientDialer: ClientTls | undefined;
   readonly #warnings: ExpiryWarnings;
+  readonly #namesPeers: boolean;
 
   /** Throws a `TlsSetupError`. */
   constructor(config: ServerConfig, log: RootLogger) {
+    this.#namesPeers = config.peerTls.allowedCommonNames.length + config.peerTls.allowedHostnames.length > 0;
     this.peerListener = peerListenerTls(config, log.named('tls/peer'));
     this.peerDialer = dialerTls(config, 'peer', log.named('tls/peer-dialer'));
     const { listenClientUrls, listenClientHttpUrls, listenMetricsUrls } = config;
@@ -47,6 +50,12 @@ export class MemberTls {
     const all = [...of(this.clientListener, this.clientDialer), ...ofPeers];
     const distinct = new Map(all.map((each) => [`${each.use} ${each.source} ${each.fingerprint}`, each]));
     return [...distinct.values()].sort((a, b) => a.notAfterMs - b.notAfterMs);
+  }
+
+  /** Whether the peer port may have accepted this certificate merely because it is a client's. */
+  mayBeOfClient(certificate: X509Certificate): boolean {
+    if (this.#namesPeers || !this.clientListener) return false;
+    return this.peerListener?.sharesAuthority(certificate, this.clientListener) ?? true;
   }
 
   /** Stops watching the files. */

@@ -49,6 +49,8 @@ export class ServerTls {
   readonly #settings: ServerTlsSettings;
   readonly #material: WatchedMaterial;
   readonly #resolver: Resolver;
+  /** From each verified certificate to its authority. */
+  readonly #chains = new WeakMap<X509Certificate, readonly X509Certificate[]>();
 
   /** Reads the files. Throws a `TlsSetupError`. */
   constructor(settings: ServerTlsSettings, log: Logger, resolver: Resolver = systemResolver, pollMs?: number) {
@@ -117,7 +119,25 @@ export class ServerTls {
     if (refusal !== undefined) throw new Error(refusal);
     // The last one is in the file of authorities.
     for (const { certificate } of chain.slice(0, -1)) clients?.add(certificate, socket);
+    if (presented[0])
+      this.#chains.set(
+        presented[0],
+        chain.map(({ certificate }) => certificate),
+      );
     return presented[0];
+  }
+
+  /** Whether a certificate that `verify` has accepted also comes from an authority for the other listener's clients. */
+  sharesAuthority(certificate: X509Certificate, other: ServerTls): boolean {
+    if (!other.#requestsCertificates()) return false;
+    const chain = this.#chains.get(certificate) ?? [certificate];
+    try {
+      verifyChain(chain, other.#material.current.authorities(), 'client');
+      return true;
+    } catch (error) {
+      // One that has expired since the handshake does not become a member's.
+      return (error as CertificateError).code !== 'authority';
+    }
   }
 
   /** The certificates of the files in effect, and those of clients. */

@@ -70,14 +70,31 @@ it('DNS rebinding is rejected unless hosts are configured', async () => {
       `[::1]:${port}`,
       `${hostname()}:${port}`,
     ];
-    // The last two are what a proxy on this machine passes on: its own port, or no port.
-    for (const host of [...own, 'db.example:8080', 'db.example']) {
+    for (const host of [...own, '192.168.0.7:32379']) {
       expect((await send('OPTIONS', '/v3/kv/put', page(host))).status, host).toBe(200);
     }
+    for (const headers of [
+      page('evil.example:8080'),
+      page('evil.example'),
+      { ...page('evil.example'), host: 'localhost', 'x-forwarded-host': 'evil.example' },
+      { ...page('evil.example'), 'x-forwarded-host': 'localhost' },
+    ]) {
+      expect((await send('OPTIONS', '/v3/kv/put', headers)).status, JSON.stringify(headers)).toBe(421);
+    }
+    const browser = { host: 'ops.example', 'user-agent': 'Mozilla/5.0' };
+    expect((await send('GET', '/metrics', browser)).status).toBe(421);
+    // Behind a proxy with TLS.
+    expect((await send('GET', '/metrics', { ...browser, 'sec-fetch-site': 'none' })).status).not.toBe(421);
+    expect((await send('OPTIONS', '/v3/kv/put', { ...browser, origin: 'https://ops.example' })).status).toBe(200);
     expect((await send('OPTIONS', '/v3/kv/put', { host: rebound.host })).status, 'no browser').toBe(200);
   }
-  for (const host of ['*', 'evil.example']) {
-    await using _server = await TestServer.start({ address, accessControl: { hostWhitelist: [host] } });
+  for (const accessControl of [
+    { hostWhitelist: ['*'] },
+    { hostWhitelist: ['evil.example'] },
+    { ownHosts: ['Evil.example'] },
+    { corsOrigins: [rebound.origin] },
+  ]) {
+    await using _server = await TestServer.start({ address, accessControl });
     expect((await send('OPTIONS', '/v3/kv/put', rebound)).status).toBe(200);
   }
 });

@@ -8,10 +8,12 @@ export interface AccessControlOptions {
   /** Origins whose pages may call this server (`--cors`); `*` allows all. Default: only pages served by this server. */
   readonly corsOrigins?: readonly string[] | undefined;
   /**
-   * Host names accepted in requests without TLS (`--host-whitelist`); `*` allows all. Default: all, except in requests
-   * that look like DNS rebinding.
+   * Host names accepted in requests without TLS (`--host-whitelist`); `*` allows all. Default: all, but a browser must
+   * use an IP address, a name of this machine, one of `ownHosts`, or a page of `corsOrigins`.
    */
   readonly hostWhitelist?: readonly string[] | undefined;
+  /** The host names that the server advertises. */
+  readonly ownHosts?: readonly string[] | undefined;
 }
 
 /** The host of a `Host` header without its port and the brackets of an IPv6 address. */
@@ -28,32 +30,31 @@ export type AccessCheck = (request: HttpRequest) => HttpResponse | undefined;
  * The checks of etcd's HTTP listeners, plus one for the origin. etcd executes requests from pages of any site, so every
  * page that a developer visits can read the data of an etcd on their machine. Only browsers send an origin, so other
  * clients are not affected.
- *
- * @param ownPort the TCP port that receives the requests; `undefined` for a unix socket
  */
-export function accessCheck(options: AccessControlOptions, ownPort: () => number | undefined): AccessCheck {
+export function accessCheck(options: AccessControlOptions): AccessCheck {
   const origins = new Set(options.corsOrigins);
   const hosts = options.hostWhitelist && new Set(options.hostWhitelist);
   const anyHost = hosts?.size === 0 || hosts?.has('*');
+  const known = [
+    ...(options.ownHosts ?? []),
+    ...[...origins].map((origin) => URL.parse(origin)?.hostname ?? []),
+  ].flat();
   return (request) => {
-    if (!anyHost && !request.secure) {
-      const host = hostName(request.header('host') ?? '');
-      if (hosts === undefined ? isRebound(request, ownPort()) : !hosts.has(host)) return unknownHost(host);
-    }
+    const host = request.header('host') ?? '';
+    if (hosts && !anyHost && !request.secure && !hosts.has(hostName(host))) return unknownHost(host);
     const origin = request.header('origin');
-    if (isForEverybody(request)) return undefined;
-    if (origin === undefined || origins.has('*') || origins.has(origin) || isOwnPage(request, origin)) return undefined;
-    return foreignOrigin(origin);
+    if (isForEverybody(request) || origins.has('*') || (origin !== undefined && origins.has(origin))) return undefined;
+    if (origin !== undefined && !isOwnPage(request, origin)) return foreignOrigin(origin);
+    if (hosts || !isFromPlainPage(request)) return undefined;
+    // A proxy may have changed the host, and a page may have made up the other header.
+    const rebound = [host, request.header('x-forwarded-host') ?? host].find((each) => !isKnownHost(each, known));
+    return rebound === undefined ? undefined : unknownHost(rebound, true);
   };
 }
 
 /** Wraps a handler with the access checks and adds CORS headers to its responses. */
-export function withAccessControl(
-  handler: HttpHandler,
-  options: AccessControlOptions,
-  ownPort: () => number | undefined,
-): HttpHandler {
-  const check = accessCheck(options, ownPort);
+export function withAccessControl(handler: HttpHandler, options: AccessControlOptions): HttpHandler {
+  const check = accessCheck(options);
   const origins = new Set(options.corsOrigins ?? ['*']);
   return async (request) => {
     const refusal = check(request);
@@ -81,23 +82,25 @@ function isOwnPage(request: HttpRequest, origin: string): boolean {
 }
 
 /**
- * Detects DNS rebinding: a page whose host name was pointed at this machine, so that the browser takes our server for
- * the page's own. Names that only this machine can have are safe, and so are requests through a proxy, which uses a
- * different port. Plain GET requests read no keys, and browsers usually send them without an origin. Refusing some of
- * them would only leave the console blank.
+ * Whether a browser has sent the request without TLS, also to a proxy in between. Only a GET, which reads no keys, can
+ * lack the origin. With TLS, it has `Sec-Fetch-Site`.
  */
-function isRebound(request: HttpRequest, ownPort: number | undefined): boolean {
-  if (request.header('origin') === undefined || !isLoopback(hostName(request.peer.address))) return false;
-  if (request.method === 'GET' && request.header('upgrade') === undefined) return false;
-  const host = (request.header('host') ?? '').toLowerCase();
-  const name = hostName(host);
-  const port = name === host ? 80 : Number(/:(\d+)$/.exec(host)?.[1] ?? 80);
-  if (port !== ownPort || isIP(name) !== 0) return false;
-  return !/(^|\.)localhost$/.test(name) && name !== hostname().toLowerCase();
+function isFromPlainPage(request: HttpRequest): boolean {
+  if (request.secure) return false;
+  const origin = request.header('origin');
+  if (origin !== undefined) return !origin.startsWith('https:');
+  const isBrowser = request.method === 'GET' && request.header('user-agent')?.startsWith('Mozilla/') === true;
+  return isBrowser && request.header('sec-fetch-site') === undefined;
 }
 
-function isLoopback(address: string): boolean {
-  return address === '::1' || /^(::ffff:)?127\./.test(address);
+/**
+ * Whether nobody else can have pointed the name in a `Host` header at this machine. Otherwise a browser may take our
+ * server for that of a stranger's page, which is called DNS rebinding.
+ */
+export function isKnownHost(header: string, ownHosts: readonly string[]): boolean {
+  const name = hostName(header).toLowerCase();
+  if (isIP(name) !== 0 || /(^|\.)localhost$/.test(name)) return true;
+  return [hostname(), ...ownHosts].some((own) => own.toLowerCase() === name);
 }
 
 function foreignOrigin(origin: string): HttpResponse {
@@ -119,12 +122,14 @@ function corsHeaders(origin: string): Record<string, string> {
 /**
  * With DNS rebinding, a web page can reach a server on the visitor's own machine. A list of allowed hosts prevents it.
  */
-function unknownHost(host: string): HttpResponse {
+function unknownHost(header: string, isPage = false): HttpResponse {
+  const host = hostName(header);
+  const forPages = `That list must name every host that clients use. To allow only this page:\n  --cors ${shellWord(`http://${header}`)}\n`;
   const name = JSON.stringify(host);
   return plainText(
     421,
     `The host ${name} of this request is not one that the server accepts without TLS, which guards against\n` +
       `"DNS rebinding" (CVE-2018-5702). Use TLS, or start the server with this host allowed:\n` +
-      `  etcd --host-whitelist ${shellWord(host)}\n`,
+      `  etcd --host-whitelist ${shellWord(host)}\n${isPage ? forPages : ''}`,
   );
 }

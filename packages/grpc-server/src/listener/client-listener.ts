@@ -89,8 +89,6 @@ export class ClientListener {
   /** Connections whose protocol is not known yet. */
   readonly #undecided = new Set<Socket>();
   #isReady: boolean;
-  /** The TCP port in use. */
-  #port: number | undefined;
 
   constructor(options: ClientListenerOptions) {
     this.#options = options;
@@ -101,15 +99,14 @@ export class ClientListener {
     });
     this.#sharing = options.sharing ?? options.grpc?.sharing ?? new Sharing({ clock: systemClock });
     const isFree = accessControl === 'none';
-    const ownPort = () => this.#port;
-    this.#http = isFree ? options.http : options.http && withAccessControl(options.http, accessControl, ownPort);
+    this.#http = isFree ? options.http : options.http && withAccessControl(options.http, accessControl);
     this.#http1 = createHttp1Server({
       handler: this.#http ?? (() => ({ status: 404 })),
       clientOf: (connection) => this.#http1Clients.get(connection) as Http1Client,
       headersTimeoutMs: options.headersTimeoutMs,
       ...(options.onUpgrade && {
         onUpgrade: options.onUpgrade,
-        checkUpgrade: accessCheck(isFree ? {} : accessControl, ownPort),
+        checkUpgrade: accessCheck(isFree ? {} : accessControl),
       }),
     });
     this.#tls = options.tls && this.#createTlsServer(options.tls);
@@ -133,9 +130,7 @@ export class ClientListener {
     if ('path' in address) await rm(address.path, { force: true });
     await listenTcp(this.#server, address);
     this.#server.on('error', (error) => this.#options.onRejected?.('', error));
-    const bound = this.#server.address() as AddressInfo | string;
-    if (typeof bound !== 'string') this.#port = bound.port;
-    return bound;
+    return this.#server.address() as AddressInfo | string;
   }
 
   /** Uses other certificates for new connections. */

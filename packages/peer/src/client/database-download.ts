@@ -1,6 +1,7 @@
 import { readAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
 import { type PeerIdentity, requestHeaders } from '../identity/peer-identity.ts';
+import { ticketHeader } from '../identity/tickets.ts';
 import { PeerError } from '../peer-error.ts';
 import { snapshotChunks } from '../snapshot/snapshot-chunks.ts';
 
@@ -14,12 +15,14 @@ export interface DatabaseDownload {
   readonly identity: PeerIdentity;
   /** The member refuses if it has not applied this entry. */
   readonly indexMin: number;
+  /** One of this member's `Tickets`. */
+  readonly ticket?: string;
   readonly signal: AbortSignal;
 }
 
 /**
  * Yields another member's database, followed by its SHA-256. Throws a PeerError, which has the status 404 if the member
- * runs etcd or an old release.
+ * runs etcd, or has no proof that a member asks.
  */
 export async function* downloadDatabase(http: PeerHttp, download: DatabaseDownload): AsyncGenerator<Uint8Array> {
   const response = await firstResponse(http, download);
@@ -35,7 +38,7 @@ export async function* downloadDatabase(http: PeerHttp, download: DatabaseDownlo
   }
 }
 
-async function firstResponse(http: PeerHttp, { urls, identity, indexMin, signal }: DatabaseDownload) {
+async function firstResponse(http: PeerHttp, { urls, identity, indexMin, ticket, signal }: DatabaseDownload) {
   const path = `/members/database/${indexMin}`;
   let last: unknown = new PeerError('unreachable', 'the member has no URL');
   for (const baseUrl of urls) {
@@ -44,7 +47,7 @@ async function firstResponse(http: PeerHttp, { urls, identity, indexMin, signal 
         baseUrl,
         path,
         method: 'GET',
-        headers: requestHeaders(identity),
+        headers: { ...requestHeaders(identity), ...(ticket && { [ticketHeader]: ticket }) },
         signal,
         answerTimeoutMs,
       });

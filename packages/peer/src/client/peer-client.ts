@@ -10,6 +10,7 @@ import { decodeOutcomes, encodeIntegers, type RenewalOutcome } from '../framing/
 import { ask, type PeerAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp, PeerRequest } from '../http/peer-request.ts';
 import { originHeaders, type ShownOrigin, shownOrigin } from '../identity/peer-identity.ts';
+import { ticketPath } from '../identity/tickets.ts';
 import type { HashProvenance, HashRangeRequest } from '../listener/peer-requests.ts';
 import { PeerError } from '../peer-error.ts';
 import { type DatabaseDownload, downloadDatabase } from './database-download.ts';
@@ -207,6 +208,14 @@ export class PeerClient {
       ...(sourceId ? { sourceId } : {}),
       ...(answer.is_outvoted ? { isOutvoted: true } : {}),
     };
+  }
+
+  /** Whether the member at these URLs has issued a ticket. */
+  confirms(urls: readonly string[], ticket: string, timeoutMs: number): Promise<boolean> {
+    return this.#ask(urls, { path: ticketPath(ticket), method: 'GET', headers: {} }, timeoutMs).then(
+      ({ status }) => status === 204,
+      () => false,
+    );
   }
 
   /** Yields the member's database, followed by its SHA-256. Throws a PeerError with the status 404 if it runs etcd. */

@@ -4,6 +4,7 @@ import type { Clock, Logger } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
 import type { HttpPeerTransport } from '../http-peer-transport.ts';
 import { requireCompatible, senderOf } from '../identity/peer-identity.ts';
+import { ticketIn } from '../identity/tickets.ts';
 import { silenceMsMax } from '../snapshot/snapshot-chunks.ts';
 import { PeerRequestError, type PeerRequests } from './peer-requests.ts';
 
@@ -27,7 +28,8 @@ export async function sendDatabase(
   const memberId = senderOf(request.headers);
   if (memberId === undefined) throw new PeerRequestError(412, 'the sender did not identify itself');
   const { remoteAddress } = request.socket;
-  const body = await requests.database({ memberId, indexMin: Number(index) }, request).catch((cause: Error) => {
+  const asked = { memberId, indexMin: Number(index), ticket: ticketIn(request.headers) };
+  const body = await requests.database(asked, request).catch((cause: Error) => {
     throw cause instanceof PeerRequestError ? cause : new PeerRequestError(503, cause.message, { cause });
   });
   try {

@@ -1,7 +1,7 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { type Clock, type Logger, RepeatedWarning } from '@quorate/ports';
 import type { HttpPeerTransport } from '../http-peer-transport.ts';
-import { originHeaders } from '../identity/peer-identity.ts';
+import { originHeaders, senderOf } from '../identity/peer-identity.ts';
 import { sendDatabase } from './database-route.ts';
 import { MemberRoutes } from './member-routes.ts';
 import { PeerRequestError, type PeerRequests } from './peer-requests.ts';
@@ -24,6 +24,8 @@ type Route = (request: IncomingMessage, response: ServerResponse) => void | Prom
 interface RouteEntry {
   readonly method: 'GET' | 'POST';
   readonly route: Route;
+  /** Whether a member needs it before the others know that member. */
+  readonly isOpen?: true;
 }
 
 /**
@@ -37,7 +39,7 @@ export function peerRequestListener(options: PeerListenerOptions): RequestListen
   return (request, response) => {
     const [name, value] = clusterHeader(options.transport);
     response.setHeader(name, value).setHeaders(new Map(Object.entries(originHeaders(options.transport.identity))));
-    void answer(findRoute(raft, member, options, request), request, response, options.transport, refusals);
+    void answer(findRoute(raft, member, options, request), request, response, options, refusals);
   };
 }
 
@@ -64,7 +66,7 @@ function findRoute(
     case '/raft/probing':
       return { method: 'GET', route: (_req, res) => raft.probing(res) };
     case '/members':
-      return { method: 'GET', route: (_req, res) => member.members(res) };
+      return { method: 'GET', route: (_req, res) => member.members(res), isOpen: true };
     case '/members/promote':
       return { method: 'POST', route: (req, res) => member.promote(req, res, third) };
     case '/members/replace':
@@ -90,7 +92,7 @@ function findRoute(
     case '/downgrade/enabled':
       return { method: 'GET', route: (_req, res) => member.downgradeEnabled(res) };
     case '/version':
-      return { method: 'GET', route: (_req, res) => member.version(res) };
+      return { method: 'GET', route: (_req, res) => member.version(res), isOpen: true };
     default:
       return undefined;
   }
@@ -100,7 +102,7 @@ async function answer(
   entry: RouteEntry | undefined,
   request: IncomingMessage,
   response: ServerResponse,
-  transport: HttpPeerTransport,
+  options: PeerListenerOptions,
   refusals: RefusalLog,
 ): Promise<void> {
   // The address is read early, because a lost connection no longer has one.
@@ -118,13 +120,24 @@ async function answer(
     return;
   }
   try {
-    transport.requireSameOrigin(request);
+    if (!entry.isOpen) admit(request, options);
+    options.transport.requireSameOrigin(request);
     await entry.route(request, response);
   } catch (error) {
     const refusal = refusalOf(error);
     refusals.add(refusal, request, remoteAddress);
-    if (!request.complete) hangUpSoon(request, response, transport.clock);
+    if (!request.complete) hangUpSoon(request, response, options.transport.clock);
     sendError(response, refusal);
+  }
+}
+
+/** A removed member can no longer prove itself, but must learn of its removal. */
+function admit(request: IncomingMessage, { requests, transport }: PeerListenerOptions): void {
+  try {
+    requests.admit?.(request);
+  } catch (cause) {
+    if (!transport.handler?.isRemoved(senderOf(request.headers) ?? 0n)) throw cause;
+    throw new PeerRequestError(410, 'removed member', { cause });
   }
 }
 

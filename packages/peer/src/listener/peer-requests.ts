@@ -31,6 +31,8 @@ export type HashRangeRequest = Readonly<Record<'from' | 'to' | 'floor' | 'hash' 
  * `peerStatus`, the answer has that HTTP status and the error's text; any other error becomes a 500.
  */
 export interface PeerRequests {
+  /** Throws to refuse a request, raft messages included. Anybody may ask for the members and the versions. */
+  admit?(request: IncomingMessage): void;
   /** Returns the members as a JSON list. */
   members(): string;
   /** Returns checksums of the users and leases, which are sent with the members. Not in etcd. */
@@ -65,7 +67,7 @@ export interface PeerRequests {
   downgradeEnabled(): Promise<boolean>;
   /** The database and its SHA-256, for a member that repairs its own. It must include the entry `indexMin`. */
   database?(
-    request: { readonly memberId: bigint; readonly indexMin: number },
+    request: { readonly memberId: bigint; readonly indexMin: number; readonly ticket?: string | undefined },
     incoming: IncomingMessage,
   ): Promise<SnapshotBody>;
 }

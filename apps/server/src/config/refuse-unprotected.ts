@@ -1,0 +1,71 @@
+import { accessFlags } from './access-flags.ts';
+import type { CommandLine } from './command-line.ts';
+import { ConfigError } from './config-error.ts';
+import { type Environment, environmentName, unquoted } from './environment.ts';
+import { type EtcdUrl, isReachable, isSecure, urlTexts } from './etcd-url.ts';
+import { type FlagName, type FlagValues, flagDefinition, flagNames } from './flags.ts';
+import type { ServerConfig, TransportSecurity } from './server-config.ts';
+
+/** Without these, a member would serve as usual, and nobody would notice what is missing. */
+const protectingFlags: ReadonlySet<string> = new Set([
+  ...accessFlags,
+  ...['client-crl-file', 'peer-crl-file', 'cert-file', 'peer-cert-file', 'auto-tls', 'peer-auto-tls'],
+  ...['backup-to', 'backup-key-file', 'audit-log'],
+]);
+
+const isSet = (value: unknown) => (Array.isArray(value) ? value.length > 0 : Boolean(value));
+
+/** Throws a `ConfigError` if flags or variables ask for protection that the file, which alone counts, lacks. */
+export function refuseIgnoredProtection(
+  path: string,
+  inFile: FlagValues,
+  { given }: CommandLine,
+  environment: Environment,
+): void {
+  const isAsked = (name: FlagName) => {
+    const text = given.get(name) ?? unquoted(environment[environmentName(name)] ?? '');
+    try {
+      return text !== '' && isSet(flagDefinition(name).kind.parse(text));
+    } catch {
+      return true;
+    }
+  };
+  const lost = flagNames.filter((name) => protectingFlags.has(name) && !isSet(inFile[name]) && isAsked(name));
+  if (lost.length === 0) return;
+  const written = lost.map((name) => (given.has(name) ? `--${name}` : environmentName(name))).join(', ');
+  throw new ConfigError(
+    'invalid',
+    `${written} would have no effect, because only the configuration file counts; move ${lost.length > 1 ? 'them' : 'it'} into ${path}`,
+  );
+}
+
+/** Throws a `ConfigError` if certificates are asked for, and strangers would get in all the same. */
+export function refuseOpenPorts(config: ServerConfig): void {
+  const { clientTls, peerTls, listenPeerUrls, listenMetricsUrls } = config;
+  const clientUrls = [...config.listenClientUrls, ...config.listenClientHttpUrls];
+  if (clientTls.clientCertAuth) refusePlain('--client-cert-auth', clientUrls);
+  if (clientTls.trustedCaFile !== '') refusePlain('--trusted-ca-file', clientUrls);
+  // A member on its way to TLS needs --peer-trusted-ca-file for calling those that are ahead of it.
+  if (peerTls.clientCertAuth) refusePlain('--peer-client-cert-auth', listenPeerUrls);
+  refusePublicAuthorities(clientTls, [...clientUrls, ...listenMetricsUrls], '');
+  refusePublicAuthorities(peerTls, listenPeerUrls, 'peer-');
+}
+
+/** A mix of `https` and `http` is deliberate. */
+function refusePlain(flag: string, urls: readonly EtcdUrl[]): void {
+  if (urls.some(isSecure) || !urls.some(isReachable)) return;
+  const open = urlTexts(urls.filter(isReachable)).join(', ');
+  throw new ConfigError(
+    'invalid',
+    `${flag} would keep nobody out of ${open}, because only TLS has certificates; listen on https, or remove the flag`,
+  );
+}
+
+function refusePublicAuthorities(tls: TransportSecurity, urls: readonly EtcdUrl[], prefix: '' | 'peer-'): void {
+  const namesClients = tls.allowedCommonNames.length + tls.allowedHostnames.length > 0;
+  if (!tls.clientCertAuth || tls.trustedCaFile !== '' || namesClients || !urls.some(isSecure)) return;
+  throw new ConfigError(
+    'invalid',
+    `--${prefix}client-cert-auth would admit anybody with a certificate of a public authority; set --${prefix}trusted-ca-file, or remove the flag`,
+  );
+}
