@@ -1,6 +1,7 @@
 import { LeaseRecord } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { EncryptionKey } from './object/encryption-key.ts';
+import { DatabaseSource } from './source/database-source.ts';
 import { clusterId, hashOf, restored, SmallCluster } from './testdata/small-cluster.ts';
 
 const second = 1000;
@@ -49,6 +50,23 @@ describe('a backup', () => {
     writer.stop();
     expect((await restored(cluster, { atMs })).leases).toEqual(['00000001']);
     expect((await restored(cluster, {})).leases).toEqual(['00000002']);
+  });
+
+  it('begins with a base that lacks what was deleted and compacted', async () => {
+    const cluster = await SmallCluster.create();
+    const { store, clock } = cluster;
+    cluster.put('gone', 'SECRET'.repeat(2000));
+    await clock.advance(second);
+    // A read that is under way keeps the pages in the database.
+    using _reader = cluster.backend.database.beginRead();
+    cluster.delete('gone');
+    cluster.put('kept', 'PUBLIC');
+    cluster.compact(store.revision);
+    await clock.advance(10 * second);
+    const { chunks } = await new DatabaseSource({ clusterId, store, clock }).copy();
+    let base = Buffer.alloc(0);
+    for await (const chunk of chunks) base = Buffer.concat([base, chunk]);
+    expect(['SECRET', 'PUBLIC'].filter((text) => base.includes(text))).toEqual(['PUBLIC']);
   });
 
   it('continues after another member took over', async () => {

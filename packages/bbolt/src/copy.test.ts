@@ -60,6 +60,49 @@ for (const kind of ['file', 'memory'] as const) {
   });
 }
 
+it.each([
+  ['a file', {}],
+  ['a file that is checked while it is read', { checksWhileRead: true }],
+  ['a file that is not checked', { skipsCheck: true }],
+  ['a file that is open for reading', {}],
+  ['memory', {}],
+])('a copy of %s has nothing that was deleted or that is written later', async (kind, options) => {
+  const disk = newDisk();
+  let db = kind === 'memory' ? Database.inMemory() : await Database.open({ disk, path: 'd/db' });
+  const keys = Array.from({ length: 600 }, (_, index) => index);
+  /** Values share a page, fill one, or span many. */
+  const change = (chosen: readonly number[], text?: string) => {
+    const tx = db.beginWrite();
+    const bucket = tx.createBucketIfMissing('b');
+    for (const index of chosen) {
+      if (text === undefined) bucket.delete(toKey(`k${index}`));
+      else bucket.put(toKey(`k${index}`), Buffer.alloc([40, 40, 3_000, 40, 30_000][index % 5] as number, text));
+    }
+    return tx.commit();
+  };
+  const kept = keys.filter((index) => index % 3 === 0);
+  const deleted = keys.filter((index) => index % 3 !== 0);
+  await change(keys, 'secret');
+  await change(kept, 'public');
+  await change(deleted.slice(100));
+  // This keeps the next pages from being freed.
+  const earlier = db.beginRead();
+  await change(deleted.slice(0, 100));
+  if (kind.endsWith('reading')) {
+    await db.close();
+    db = await Database.open({ disk, path: 'd/db', readOnly: true });
+  }
+  const copy = await db.copy(undefined, options);
+  if (!kind.endsWith('reading')) await change(deleted, 'future');
+  const bytes = Buffer.from(await collect(copy));
+  expect(['secret', 'future', 'public'].filter((text) => bytes.includes(text))).toEqual(['public']);
+  disk.place('d/copy', bytes);
+  const copied = await Database.open({ disk, path: 'd/copy' });
+  expect(await problemsOf(copied)).toEqual([]);
+  earlier.close();
+  await Promise.all([db.close(), copied.close()]);
+});
+
 it('each meta page of a copy leads to its content alone', async () => {
   const disk = newDisk();
   const db = await Database.open({ disk, path: 'd/db', pageSize: 1024 });

@@ -1,6 +1,7 @@
 import { knob } from '@quorate/ports';
 import { damagedFile } from './database-error.ts';
 import { encodeMeta } from './format/meta.ts';
+import type { PageBitmap } from './pages/page-bitmap.ts';
 import type { Reader } from './transaction/reader.ts';
 import { PageReader } from './walk/page-reader.ts';
 import { walkTree } from './walk/walk-tree.ts';
@@ -10,7 +11,10 @@ const copyChunkBytes = knob('copyChunkBytes', 1024 * 1024, 8192);
 /** Chunks read ahead. Each read takes a turn of the event loop, which lasts milliseconds on a busy member. */
 const chunksAhead = 4;
 
-/** A consistent copy of the database at one commit, as a complete database file. */
+/**
+ * A consistent copy of the database at one commit, as a complete database file. Pages that the commit does not use are
+ * zeros, because in the file they still hold what was deleted.
+ */
 export interface DatabaseCopy {
   /** Length of the whole copy. */
   readonly sizeBytes: number;
@@ -37,13 +41,13 @@ export interface CopyOptions {
 /**
  * Copies what a reader sees, and closes the reader when done. Resolves when that commit is durable, and thus in the
  * file, and every page in the file has been checked. The copy contains the bytes as they are, so the check keeps damage
- * from spreading.
+ * from spreading. `unused` are the pages that the commit does not reach, as far as the store knows them.
  */
-export async function openCopy(reader: Reader, options: CopyOptions = {}): Promise<DatabaseCopy> {
+export async function openCopy(reader: Reader, unused: PageBitmap, options: CopyOptions = {}): Promise<DatabaseCopy> {
   const { checksWhileRead = false, skipsCheck = false } = options;
   try {
     await reader.store.flushed();
-    if (!checksWhileRead && !skipsCheck) await requireWhole(reader);
+    if (!reader.store.knowsFreePages || (!checksWhileRead && !skipsCheck)) await requireWhole(reader, unused);
   } catch (error) {
     reader.close();
     throw error;
@@ -52,31 +56,46 @@ export async function openCopy(reader: Reader, options: CopyOptions = {}): Promi
   return {
     sizeBytes: reader.sizeBytes,
     transactionId: reader.transactionId,
-    chunks: () => readChunks(reader, checksWhileRead && !skipsCheck, spare),
+    chunks: () => readChunks(reader, unused, checksWhileRead && !skipsCheck, spare),
     recycle: (chunk) => void (chunk.length === copyChunkBytes.max && spare.push(chunk)),
     close: () => reader.close(),
   };
 }
 
-async function requireWhole(reader: Reader, onChecked?: (bytes: number) => void): Promise<void> {
+/** Also completes `unused` if the store does not know its free pages. */
+async function requireWhole(reader: Reader, unused: PageBitmap, onChecked?: (bytes: number) => void): Promise<void> {
   const { store, meta } = reader;
   if (store.file === undefined) {
     return;
   }
-  await walkTree(meta, {
+  const onProblem = (problem: string) => {
+    const error = damagedFile(store.file?.path, problem);
+    store.cache.onDamage?.(error);
+    throw error;
+  };
+  const reached = await walkTree(meta, {
     reader: new PageReader(store.cache, store.file, meta.highWater, true),
     // The pages of a closed reader may have been reused, and would look damaged.
     beforeBatch: () => reader.root.tree.requireOpen(),
-    onPage: (page) => onChecked?.(page.span * store.pageSize),
-    onProblem: (problem) => {
-      const error = damagedFile(store.file?.path, problem);
-      store.cache.onDamage?.(error);
-      throw error;
+    onPage: ({ id, span }) => {
+      // The copy would lack it.
+      for (let each = id; each < id + span; each++) {
+        if (unused.has(each)) onProblem(`page ${each} is in use, but listed as free`);
+      }
+      onChecked?.(span * store.pageSize);
     },
+    onProblem,
   });
+  if (store.knowsFreePages) return;
+  for (let id = 2; id < meta.highWater; id++) if (!reached.has(id)) unused.add(id);
 }
 
-async function* readChunks(reader: Reader, checks: boolean, spare: Uint8Array[]): AsyncGenerator<Uint8Array> {
+async function* readChunks(
+  reader: Reader,
+  unused: PageBitmap,
+  checks: boolean,
+  spare: Uint8Array[],
+): AsyncGenerator<Uint8Array> {
   const { file, pageSize } = reader.store;
   let checkedBytes = 2 * pageSize;
   let wake: (() => void) | undefined;
@@ -85,7 +104,7 @@ async function* readChunks(reader: Reader, checks: boolean, spare: Uint8Array[])
     wake?.();
     wake = undefined;
   };
-  const check = checks ? requireWhole(reader, advance) : Promise.resolve();
+  const check = checks ? requireWhole(reader, unused, advance) : Promise.resolve();
   let hasFailed = false;
   const checked = check
     .catch(() => {
@@ -111,7 +130,7 @@ async function* readChunks(reader: Reader, checks: boolean, spare: Uint8Array[])
         read.catch(() => {});
         reads.push(read);
       }
-      yield chunk;
+      yield clearUnused(chunk, at, pageSize, unused);
     }
   } finally {
     // The file must not be closed, nor its pages reused, before.
@@ -128,6 +147,14 @@ async function readChunk(reader: Reader, at: number, spare: Uint8Array[]): Promi
   const chunk = spare.pop()?.subarray(0, length) ?? new Uint8Array(Buffer.allocUnsafeSlow(length).buffer);
   if (file !== undefined) return chunk.fill(0, await file.read(chunk, at));
   copyFromMemory(reader, chunk.fill(0), at / pageSize);
+  return chunk;
+}
+
+/** Pages in use need no such care: both bbolt and `encodeNode` leave zeros after the last element. */
+function clearUnused(chunk: Uint8Array, at: number, pageSize: number, unused: PageBitmap): Uint8Array {
+  for (let id = Math.floor(at / pageSize); id * pageSize < at + chunk.length; id++) {
+    if (unused.has(id)) chunk.fill(0, Math.max(0, id * pageSize - at), (id + 1) * pageSize - at);
+  }
   return chunk;
 }
 

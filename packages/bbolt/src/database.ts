@@ -16,6 +16,7 @@ import { DatabaseError } from './database-error.ts';
 import { type DefragmentHost, defragment } from './defragment/defragment.ts';
 import { RetiredFiles } from './defragment/retired-files.ts';
 import { pageSizeDefault } from './format/layout.ts';
+import type { PageBitmap } from './pages/page-bitmap.ts';
 import { freeInSteps } from './storage/free-in-steps.ts';
 import { openStore, requirePageSize, scanAhead } from './storage/open-store.ts';
 import { PageStore } from './storage/page-store.ts';
@@ -197,7 +198,7 @@ export class Database {
       this.#openReadTransactions--;
       onClose?.();
     });
-    return openCopy(reader, options);
+    return openCopy(reader, this.#unusedPages(), options);
   }
 
   /**
@@ -207,7 +208,7 @@ export class Database {
    */
   async *check(options: CheckOptions = {}): AsyncGenerator<string, void> {
     this.#requireUsable();
-    yield* checkDatabase(this.#beginReader(this.#store), options, this.#writer?.takenIds());
+    yield* checkDatabase(this.#beginReader(this.#store), this.#unusedPages(), options);
   }
 
   /**
@@ -307,6 +308,13 @@ export class Database {
     // Closing frees the space too.
     if (!this.#isClosed) await freeInSteps(this.#store, clock, { isUrgent }).catch(() => {});
     await this.close();
+  }
+
+  /** The pages that the latest commit does not reach: free, about to be, or taken by the open write transaction. */
+  #unusedPages(): PageBitmap {
+    const unused = this.#store.free.copyUnused();
+    for (const id of this.#writer?.takenIds() ?? []) unused.add(id);
+    return unused;
   }
 
   #tellWriterWatch(pagesWritten: number): void {

@@ -1,22 +1,20 @@
 import { Turns } from '@quorate/sharing';
 import type { CheckOptions } from '../api/options.ts';
+import type { PageBitmap } from '../pages/page-bitmap.ts';
 import type { Reader } from '../transaction/reader.ts';
 import { PageReader } from './page-reader.ts';
 import { walkTree } from './walk-tree.ts';
 
 /**
- * Checks the commit that a reader sees, then closes the reader. Yields each problem as a sentence. `takenIds` are the
- * pages that the open write transaction has taken.
+ * Checks the commit that a reader sees, then closes the reader. Yields each problem as a sentence. `unused` are the
+ * pages that the commit should not reach.
  */
 export async function* checkDatabase(
   reader: Reader,
+  unused: PageBitmap,
   { clock, sliceMsMax = 10 }: CheckOptions,
-  takenIds: Iterable<number> = [],
 ): AsyncGenerator<string> {
   const { store, meta } = reader;
-  // At this point every page is either reached by the latest commit, or free, or about to become free.
-  const unused = store.free.copyUnused();
-  for (const id of takenIds) unused.add(id);
   try {
     const pace = clock && new Turns(clock).pace({ msMax: sliceMsMax / 2 });
     const problems: string[] = [];
