@@ -39,7 +39,13 @@ export interface MethodRow<Request = never> {
   readonly catchesUp: 'always' | 'with-auth' | 'if-led' | 'patiently' | 'if-refused' | 'never';
   /** Which learners serve it: also those that run etcd, or only ours. */
   readonly learners: 'all' | 'ours' | 'none';
-  /** What a proxy with a namespace does with it. It refuses what would show keys outside the namespace. */
+  /**
+   * What a proxy with a namespace does with it. Every row says so itself, and takes it from no other.
+   *
+   * - `pass`: it shows and changes nothing that belongs to other namespaces.
+   * - `translate`: it names keys or leases, and the proxy confines it to those of the namespace.
+   * - `refuse`: it concerns the whole cluster.
+   */
   readonly namespace: 'pass' | 'translate' | 'refuse';
   /** Its paths in the JSON gateway, below `/v3/`. */
   readonly gateway: readonly string[];
@@ -107,23 +113,24 @@ const isSerializable = ({ request }: RequestOp) => request?.case === 'requestRan
 const hasOnly = (isOne: (operation: RequestOp) => boolean) => (txn: TxnRequest) =>
   txn.success.every(isOne) && txn.failure.every(isOne);
 
-const ofKeys = { who: 'entitled', namespace: 'translate' } as const;
-const ofSteps = { who: 'steps', namespace: 'translate' } as const;
-const ofLeases = { who: 'user', namespace: 'pass' } as const;
-const ofBackup = { who: 'entitled', namespace: 'refuse', catchesUp: 'if-led' } as const;
-const status = { who: 'user', namespace: 'pass', onlyReads: true } as const;
-const open = { who: 'anyone', namespace: 'pass', onlyReads: true } as const;
+const ofKeys = { who: 'entitled' } as const;
+const ofSteps = { who: 'steps' } as const;
+const ofLeases = { who: 'user' } as const;
+const ofBackup = { who: 'entitled', catchesUp: 'if-led' } as const;
+const status = { who: 'user', onlyReads: true } as const;
+const open = { who: 'anyone', onlyReads: true } as const;
 /** Its entry, if any, has no caller, so the member that receives it decides alone. */
-const clusterChange = { who: 'root', namespace: 'pass', catchesUp: 'always' } as const;
+const clusterChange = { who: 'root', catchesUp: 'always' } as const;
 /** Needed most when the quorum is lost. */
-const ofMember = { who: 'root', namespace: 'pass', catchesUp: 'if-led' } as const;
+const ofMember = { who: 'root', catchesUp: 'if-led' } as const;
 const auth = (entry: keyof InternalRaftRequest, path: string) =>
-  ({ who: 'root', namespace: 'pass', entry, gateway: [`auth/${path}`] }) as const;
+  ({ who: 'root', entry, gateway: [`auth/${path}`] }) as const;
 
 const table: Table = {
   'etcdserverpb.KV': {
     Range: {
       ...ofKeys,
+      namespace: 'translate',
       keys: readOf,
       onlyReads: true,
       learners: 'all',
@@ -131,10 +138,25 @@ const table: Table = {
       span: 'range',
       variants: [[({ serializable }) => !serializable, { catchesUp: 'always', learners: 'none' }]],
     },
-    RangeStream: { ...ofSteps, keys: readOf, onlyReads: true, span: 'range_streaming', isShort: true },
-    Put: { ...ofKeys, entry: 'put', keys: (put) => [use('put', put)], gateway: ['kv/put'], span: 'put' },
+    RangeStream: {
+      ...ofSteps,
+      namespace: 'translate',
+      keys: readOf,
+      onlyReads: true,
+      span: 'range_streaming',
+      isShort: true,
+    },
+    Put: {
+      ...ofKeys,
+      namespace: 'translate',
+      entry: 'put',
+      keys: (put) => [use('put', put)],
+      gateway: ['kv/put'],
+      span: 'put',
+    },
     DeleteRange: {
       ...ofKeys,
+      namespace: 'translate',
       entry: 'deleteRange',
       keys: (range) => [use('deleterange', range)],
       gateway: ['kv/deleterange'],
@@ -142,6 +164,7 @@ const table: Table = {
     },
     Txn: {
       ...ofKeys,
+      namespace: 'translate',
       entry: 'txn',
       keys: (txn) => keysOfTxn(txn),
       gateway: ['kv/txn'],
@@ -151,11 +174,19 @@ const table: Table = {
         [hasOnly(isRange), { entry: undefined, onlyReads: true, catchesUp: 'always' }],
       ],
     },
-    Compact: { ...clusterChange, entry: 'compaction', gateway: ['kv/compaction'], span: 'compact' },
+    // All namespaces share the revisions, so it would delete the history of others.
+    Compact: {
+      ...clusterChange,
+      namespace: 'refuse',
+      entry: 'compaction',
+      gateway: ['kv/compaction'],
+      span: 'compact',
+    },
   },
   'etcdserverpb.Watch': {
     Watch: {
       ...ofKeys,
+      namespace: 'translate',
       keys: ({ requestUnion }) => (requestUnion?.case === 'createRequest' ? readOf(requestUnion.value) : []),
       onlyReads: true,
       catchesUp: 'patiently',
@@ -165,6 +196,7 @@ const table: Table = {
   'etcdserverpb.Lease': {
     LeaseGrant: {
       ...ofLeases,
+      namespace: 'translate',
       entry: 'leaseGrant',
       catchesUp: 'with-auth',
       gateway: ['lease/grant'],
@@ -172,27 +204,35 @@ const table: Table = {
     },
     LeaseRevoke: {
       ...ofLeases,
+      namespace: 'translate',
       entry: 'leaseRevoke',
       catchesUp: 'with-auth',
       gateway: ['lease/revoke', 'kv/lease/revoke'],
       span: 'lease_revoke',
     },
-    LeaseKeepAlive: { ...ofLeases, lease: ({ id }) => id, gateway: ['lease/keepalive'], span: 'lease_renew' },
+    LeaseKeepAlive: {
+      ...ofLeases,
+      namespace: 'translate',
+      lease: ({ id }) => id,
+      gateway: ['lease/keepalive'],
+      span: 'lease_renew',
+    },
     LeaseTimeToLive: {
       ...status,
       namespace: 'translate',
       gateway: ['lease/timetolive', 'kv/lease/timetolive'],
       variants: [[({ keys }) => keys, { lease: ({ id }) => id, catchesUp: 'if-refused' }]],
     },
-    LeaseLeases: { ...status, gateway: ['lease/leases', 'kv/lease/leases'] },
+    LeaseLeases: { ...status, namespace: 'translate', gateway: ['lease/leases', 'kv/lease/leases'] },
   },
   'etcdserverpb.Cluster': {
-    MemberAdd: { ...clusterChange, gateway: ['cluster/member/add'] },
-    MemberRemove: { ...clusterChange, gateway: ['cluster/member/remove'] },
-    MemberUpdate: { ...clusterChange, gateway: ['cluster/member/update'] },
-    MemberPromote: { ...clusterChange, gateway: ['cluster/member/promote'] },
+    MemberAdd: { ...clusterChange, namespace: 'refuse', gateway: ['cluster/member/add'] },
+    MemberRemove: { ...clusterChange, namespace: 'refuse', gateway: ['cluster/member/remove'] },
+    MemberUpdate: { ...clusterChange, namespace: 'refuse', gateway: ['cluster/member/update'] },
+    MemberPromote: { ...clusterChange, namespace: 'refuse', gateway: ['cluster/member/promote'] },
     MemberList: {
       ...status,
+      namespace: 'pass',
       // A learner that is there for snapshots shows with it that it has all acknowledged writes.
       learners: 'ours',
       gateway: ['cluster/member/list'],
@@ -202,66 +242,87 @@ const table: Table = {
   'etcdserverpb.Maintenance': {
     Alarm: {
       ...clusterChange,
+      namespace: 'refuse',
       entry: 'alarm',
       gateway: ['maintenance/alarm'],
-      variants: [[({ action }) => action === AlarmAction.Get, { ...status, catchesUp: 'with-auth' }]],
+      variants: [
+        [({ action }) => action === AlarmAction.Get, { ...status, namespace: 'pass', catchesUp: 'with-auth' }],
+      ],
     },
-    Status: { ...status, learners: 'all', gateway: ['maintenance/status'] },
+    Status: { ...status, namespace: 'pass', learners: 'all', gateway: ['maintenance/status'] },
     // etcd refuses to defragment a learner, although its database grows like any other.
-    Defragment: { ...ofMember, learners: 'ours', gateway: ['maintenance/defragment'] },
-    Hash: { ...ofMember, onlyReads: true, gateway: ['maintenance/hash'] },
-    HashKV: { ...ofMember, onlyReads: true, gateway: ['maintenance/hashkv'] },
-    Snapshot: { ...ofMember, onlyReads: true, learners: 'all', gateway: ['maintenance/snapshot'], isShort: true },
+    Defragment: { ...ofMember, namespace: 'refuse', learners: 'ours', gateway: ['maintenance/defragment'] },
+    Hash: { ...ofMember, namespace: 'refuse', onlyReads: true, gateway: ['maintenance/hash'] },
+    HashKV: { ...ofMember, namespace: 'refuse', onlyReads: true, gateway: ['maintenance/hashkv'] },
+    Snapshot: {
+      ...ofMember,
+      namespace: 'refuse',
+      onlyReads: true,
+      learners: 'all',
+      gateway: ['maintenance/snapshot'],
+      isShort: true,
+    },
     // Only the leader serves it, and one whose database hangs must be able to.
-    MoveLeader: { ...ofMember, gateway: ['maintenance/transfer-leadership'] },
-    Downgrade: { ...clusterChange, gateway: ['maintenance/downgrade'] },
+    MoveLeader: { ...ofMember, namespace: 'refuse', gateway: ['maintenance/transfer-leadership'] },
+    Downgrade: { ...clusterChange, namespace: 'refuse', gateway: ['maintenance/downgrade'] },
   },
   'etcdserverpb.Auth': {
-    AuthEnable: auth('authEnable', 'enable'),
-    AuthDisable: auth('authDisable', 'disable'),
-    AuthStatus: { ...auth('authStatus', 'status'), who: 'entitled', onlyReads: true },
+    AuthEnable: { ...auth('authEnable', 'enable'), namespace: 'refuse' },
+    AuthDisable: { ...auth('authDisable', 'disable'), namespace: 'refuse' },
+    AuthStatus: { ...auth('authStatus', 'status'), namespace: 'pass', who: 'entitled', onlyReads: true },
     Authenticate: { who: 'anyone', namespace: 'pass', gateway: ['auth/authenticate'] },
-    UserAdd: auth('authUserAdd', 'user/add'),
-    UserGet: { ...auth('authUserGet', 'user/get'), who: 'entitled', onlyReads: true },
-    UserList: { ...auth('authUserList', 'user/list'), onlyReads: true },
-    UserDelete: auth('authUserDelete', 'user/delete'),
-    UserChangePassword: auth('authUserChangePassword', 'user/changepw'),
-    UserGrantRole: auth('authUserGrantRole', 'user/grant'),
-    UserRevokeRole: auth('authUserRevokeRole', 'user/revoke'),
-    RoleAdd: auth('authRoleAdd', 'role/add'),
-    RoleGet: { ...auth('authRoleGet', 'role/get'), who: 'entitled', onlyReads: true },
-    RoleList: { ...auth('authRoleList', 'role/list'), onlyReads: true },
-    RoleDelete: auth('authRoleDelete', 'role/delete'),
-    RoleGrantPermission: auth('authRoleGrantPermission', 'role/grant'),
-    RoleRevokePermission: auth('authRoleRevokePermission', 'role/revoke'),
+    UserAdd: { ...auth('authUserAdd', 'user/add'), namespace: 'refuse' },
+    // With this and RoleGet, clients find out which keys they may read.
+    UserGet: { ...auth('authUserGet', 'user/get'), namespace: 'pass', who: 'entitled', onlyReads: true },
+    UserList: { ...auth('authUserList', 'user/list'), namespace: 'refuse', onlyReads: true },
+    UserDelete: { ...auth('authUserDelete', 'user/delete'), namespace: 'refuse' },
+    UserChangePassword: { ...auth('authUserChangePassword', 'user/changepw'), namespace: 'refuse' },
+    UserGrantRole: { ...auth('authUserGrantRole', 'user/grant'), namespace: 'refuse' },
+    UserRevokeRole: { ...auth('authUserRevokeRole', 'user/revoke'), namespace: 'refuse' },
+    RoleAdd: { ...auth('authRoleAdd', 'role/add'), namespace: 'refuse' },
+    RoleGet: { ...auth('authRoleGet', 'role/get'), namespace: 'translate', who: 'entitled', onlyReads: true },
+    RoleList: { ...auth('authRoleList', 'role/list'), namespace: 'refuse', onlyReads: true },
+    RoleDelete: { ...auth('authRoleDelete', 'role/delete'), namespace: 'refuse' },
+    RoleGrantPermission: { ...auth('authRoleGrantPermission', 'role/grant'), namespace: 'refuse' },
+    RoleRevokePermission: { ...auth('authRoleRevokePermission', 'role/revoke'), namespace: 'refuse' },
   },
   'v3lockpb.Lock': {
-    Lock: { ...ofSteps, gateway: ['lock/lock'] },
-    Unlock: { ...ofSteps, gateway: ['lock/unlock'] },
+    Lock: { ...ofSteps, namespace: 'translate', gateway: ['lock/lock'] },
+    Unlock: { ...ofSteps, namespace: 'translate', gateway: ['lock/unlock'] },
   },
   'v3electionpb.Election': {
-    Campaign: { ...ofSteps, gateway: ['election/campaign'] },
-    Proclaim: { ...ofSteps, gateway: ['election/proclaim'] },
-    Leader: { ...ofSteps, onlyReads: true, gateway: ['election/leader'] },
-    Observe: { ...ofSteps, onlyReads: true, gateway: ['election/observe'] },
-    Resign: { ...ofSteps, gateway: ['election/resign'] },
+    Campaign: { ...ofSteps, namespace: 'translate', gateway: ['election/campaign'] },
+    Proclaim: { ...ofSteps, namespace: 'translate', gateway: ['election/proclaim'] },
+    Leader: { ...ofSteps, namespace: 'translate', onlyReads: true, gateway: ['election/leader'] },
+    Observe: { ...ofSteps, namespace: 'translate', onlyReads: true, gateway: ['election/observe'] },
+    Resign: { ...ofSteps, namespace: 'translate', gateway: ['election/resign'] },
   },
-  'grpc.health.v1.Health': { Check: open, Watch: open, List: open },
+  'grpc.health.v1.Health': {
+    Check: { ...open, namespace: 'pass' },
+    Watch: { ...open, namespace: 'pass' },
+    List: { ...open, namespace: 'pass' },
+  },
   'quoratepb.Activity': {
     Status: { ...ofMember, onlyReads: true, learners: 'ours', namespace: 'refuse', gateway: ['activity/status'] },
     RevokeEmptyLeases: { ...clusterChange, namespace: 'refuse', gateway: ['activity/revoke'] },
   },
   'quoratepb.Backup': {
     Status: { ...status, namespace: 'refuse', gateway: ['backup/status'] },
-    Range: { ...ofBackup, keys: readOf, onlyReads: true, gateway: ['backup/range'] },
-    Diff: { ...ofBackup, keys: readOf, onlyReads: true, gateway: ['backup/diff'] },
+    Range: { ...ofBackup, namespace: 'refuse', keys: readOf, onlyReads: true, gateway: ['backup/range'] },
+    Diff: { ...ofBackup, namespace: 'refuse', keys: readOf, onlyReads: true, gateway: ['backup/diff'] },
     // Its writes are transactions, which are authorized like any other. Its list of keys may be empty.
-    Recover: { ...ofBackup, who: 'user', keys: ({ keys }) => keys.flatMap(readOf), gateway: ['backup/recover'] },
+    Recover: {
+      ...ofBackup,
+      namespace: 'refuse',
+      who: 'user',
+      keys: ({ keys }) => keys.flatMap(readOf),
+      gateway: ['backup/recover'],
+    },
   },
-  'quoratepb.Build': { Status: { ...open, learners: 'ours', gateway: ['build/status'] } },
-  'quoratepb.Members': { Replace: { ...clusterChange, gateway: ['cluster/member/replace'] } },
+  'quoratepb.Build': { Status: { ...open, namespace: 'pass', learners: 'ours', gateway: ['build/status'] } },
+  'quoratepb.Members': { Replace: { ...clusterChange, namespace: 'refuse', gateway: ['cluster/member/replace'] } },
   'quoratepb.Support': {
-    Certificates: { ...status, learners: 'ours', gateway: ['support/certificates'] },
+    Certificates: { ...status, namespace: 'refuse', learners: 'ours', gateway: ['support/certificates'] },
     CheckStart: { ...status, learners: 'ours', namespace: 'refuse', gateway: ['support/checkstart'] },
     Metrics: { ...status, learners: 'ours', namespace: 'refuse', gateway: ['support/metrics'] },
     Report: { ...ofMember, onlyReads: true, learners: 'ours', namespace: 'refuse', gateway: ['support/report'] },

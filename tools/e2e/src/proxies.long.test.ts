@@ -1,5 +1,8 @@
+import { services, WatchCreateRequest } from '@quorate/protocol';
 import { findRealEtcd, freePort } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
+import { AnyCall } from './access/any-call.ts';
+import { openChannel } from './client/unary-call.ts';
 import { Authority, tlsFlags } from './cluster/certificates.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { DnsZone, missingForDnsZone } from './network/dns-zone.ts';
@@ -110,6 +113,49 @@ it('with a leasing prefix, a proxy serves the keys it has leased, and releases t
   member.signal('SIGCONT');
   await through(two).output(['put', 'k', 'new']);
   expect([await read(one), await read(two)]).toEqual(['new\n', 'new\n']);
+});
+
+it('while a follower hangs, a revoked user gets nothing from the watch that others share', async () => {
+  await using cluster = await Cluster.start([1, 2, 3].map(() => ({ kind: 'quorate', flags: ['--bcrypt-cost=4'] })));
+  const direct = new Etcdctl('3.5', cluster.endpoints);
+  await direct.output(['role', 'add', 'reader']);
+  await direct.output(['role', 'grant-permission', 'reader', 'read', 'k']);
+  for (const name of ['root', 'bob']) {
+    await direct.output(['user', 'add', `${name}:pw`]);
+    await direct.output(['user', 'grant-role', name, name === 'root' ? 'root' : 'reader']);
+  }
+  await direct.output(['auth', 'enable']);
+  await using proxy = await startProxy('grpc-proxy', [`--endpoints=${cluster.endpoints.join(',')}`]);
+  using stack = new DisposableStack();
+  const channel = stack.adopt(openChannel(proxy.endpoint), (opened) => opened.close());
+  const watch = async (name: string) => {
+    const login = new AnyCall(channel, services['etcdserverpb.Auth'].Authenticate, { name, password: 'pw' });
+    const token = String((await login.ended).response?.token);
+    const requestUnion = { case: 'createRequest', value: WatchCreateRequest.create({ key: Buffer.from('k') }) };
+    const call = stack.use(new AnyCall(channel, services['etcdserverpb.Watch'].Watch, { requestUnion }, { token }));
+    await call.answered;
+    return call;
+  };
+  const kept = await watch('root');
+  const revoked: AnyCall[] = [];
+  for (let count = 0; count < 8; count++) revoked.push(await watch('bob'));
+  expect(await metric(proxy, 'etcd_grpc_proxy_watchers_coalescing_total')).toBe(7);
+
+  const asRoot = (member: MemberProcess, ...words: string[]) =>
+    new Etcdctl('3.5', [member.endpoint]).output(['--user=root:pw', ...words]);
+  const eventsOf = ({ responses }: AnyCall) => responses.flatMap(({ events }) => events as unknown[]).length;
+  const metricsOf = async ({ endpoint }: MemberProcess) => (await fetch(`${endpoint}/metrics`)).text();
+  const texts = await Promise.all(cluster.members.map(metricsOf));
+  const leader = cluster.members[texts.findIndex((text) => /^etcd_server_is_leader 1$/m.test(text))] as MemberProcess;
+  const follower = cluster.members.findLast((member) => member !== leader) as MemberProcess;
+  await asRoot(leader, 'put', 'k', 'before');
+  await expect.poll(() => [kept, ...revoked].map(eventsOf), { timeout: 30_000 }).toEqual(Array(9).fill(1));
+  follower.signal('SIGSTOP');
+  await asRoot(leader, 'user', 'revoke-role', 'bob', 'reader');
+  await asRoot(leader, 'put', 'k', 'after');
+  await expect.poll(() => eventsOf(kept), { timeout: 30_000 }).toBe(2);
+  for (const { ended } of revoked) expect(await ended).toMatchObject({ code: 'PermissionDenied' });
+  expect(revoked.map(eventsOf)).toEqual(Array(8).fill(1));
 });
 
 it('a proxy uses TLS with members and clients, and members check permissions', async () => {

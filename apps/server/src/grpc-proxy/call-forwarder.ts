@@ -10,7 +10,6 @@ import {
   streaming,
 } from '@quorate/grpc-server';
 import { type MethodDescriptor, services } from '@quorate/protocol';
-import { rowOf } from '@quorate/protocol/internal';
 import { callerOf, type ForwardedCaller, type Upstream } from '../upstream/upstream.ts';
 import { type ClusterView, headerOf } from './cluster-view.ts';
 import type { RawTranslation } from './namespace/translations.ts';
@@ -35,12 +34,9 @@ export class CallForwarder {
     this.#translations = translations;
   }
 
-  /** In a namespace, only methods that have no keys, or whose keys can be translated. */
-  serves(method: MethodDescriptor): boolean {
-    const { namespace } = rowOf(method);
-    return (
-      !this.#translations || namespace === 'pass' || (namespace === 'translate' && this.#translations.has(method.path))
-    );
+  /** Whether it adds a namespace to the keys of a method. */
+  translates(path: string): boolean {
+    return this.#translations?.has(path) === true;
   }
 
   /** A method that is forwarded unchanged. */

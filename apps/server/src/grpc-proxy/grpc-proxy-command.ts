@@ -22,9 +22,9 @@ import { ClusterView } from './cluster-view.ts';
 import { connectMembers } from './connect-members.ts';
 import { createServer } from './create-server.ts';
 import { OwnConnection } from './http/own-connection.ts';
-import { proxyRoutes } from './http/proxy-routes.ts';
+import { proxyRoutes, withoutMemberMetrics } from './http/proxy-routes.ts';
 import { keySpace } from './namespace/key-space.ts';
-import { type ProxyValues, proxyFlags } from './proxy-flags.ts';
+import { defaultAddress, type ProxyValues, proxyFlags } from './proxy-flags.ts';
 import { ProxyMethods } from './proxy-methods.ts';
 import { proxyMetrics } from './proxy-metrics.ts';
 import { clientTls, memberTls } from './proxy-tls.ts';
@@ -60,6 +60,20 @@ function checkRegistration(values: ProxyValues): void {
   if (prefix === '' && ttl > 0) throw new ConfigError('invalid', `invalid resolver-prefix "${prefix}"`);
   if (prefix !== '' && advertised === '')
     throw new ConfigError('invalid', `invalid advertise-client-url "${advertised}"`);
+  if (values.namespace !== '' && advertised === '') {
+    throw new ConfigError(
+      'invalid',
+      '--namespace needs an --advertise-client-url, or clients that update their endpoints would go to the members ' +
+        "and use others' keys: set it to the address at which clients reach this proxy",
+    );
+  }
+}
+
+/** The default port may be that of another namespace, to which clients that update their endpoints would move. */
+function advertisedAddress(values: ProxyValues, { host, port }: EtcdUrl): string {
+  const advertised = values['advertise-client-url'];
+  if (values.namespace === '' || advertised !== defaultAddress) return advertised;
+  return ['', '0.0.0.0', '::'].includes(host) ? `127.0.0.1:${port}` : values['listen-addr'];
 }
 
 async function startProxy(values: ProxyValues, log: RootLogger): Promise<RunningServer> {
@@ -74,7 +88,7 @@ async function startProxy(values: ProxyValues, log: RootLogger): Promise<Running
   const sharing = new Sharing({ clock: new NodeClock(), processBytes: processMemoryBytes() });
   const space = values.namespace === '' ? undefined : keySpace(values.namespace);
   const hostName = hostname();
-  const advertisedUrl = values['advertise-client-url'];
+  const advertisedUrl = advertisedAddress(values, url);
   const isRegistered = values['resolver-prefix'] !== '';
   const prefix = isRegistered ? Buffer.from(`${values.namespace}${values['resolver-prefix']}/`) : undefined;
   const methods = new ProxyMethods({
@@ -119,7 +133,7 @@ async function startProxy(values: ProxyValues, log: RootLogger): Promise<Running
   }
   const http = routes.handle;
   const secureUrl = toClients === undefined ? url : { ...url, scheme: 'https' as const };
-  await listeners.listen([secureUrl], { grpc, http, accessControl: 'none' });
+  await listeners.listen([secureUrl], { grpc, http: space ? withoutMemberMetrics(http) : http, accessControl: 'none' });
   logger.info('listening for gRPC proxy client requests', { address: values['listen-addr'] });
   for (const metricsUrl of values['metrics-addr']) {
     await listeners.listen([metricsUrl], { http, accessControl: 'none' });

@@ -2,9 +2,11 @@ import { flag } from '../config/flag-kind.ts';
 import { discoveryFlags } from '../sub-command/discover-endpoints.ts';
 import type { ValuesOf } from '../sub-command/sub-command.ts';
 
+export const defaultAddress = '127.0.0.1:23790';
+
 /** The flags of `quorate grpc-proxy start`; they are the same as etcd's. */
 export const proxyFlags = {
-  'listen-addr': flag.string('127.0.0.1:23790', 'Address to listen on.'),
+  'listen-addr': flag.string(defaultAddress, 'Address to listen on.'),
   endpoints: flag.list('127.0.0.1:2379', 'Endpoints of the cluster.'),
   'endpoints-auto-sync-interval': flag.duration(
     '0s',
@@ -12,7 +14,7 @@ export const proxyFlags = {
   ),
   ...discoveryFlags,
   'metrics-addr': flag.urls('', 'Additional URL that serves /health and /metrics.'),
-  'advertise-client-url': flag.string('127.0.0.1:23790', 'Address to advertise to clients.'),
+  'advertise-client-url': flag.string(defaultAddress, 'Address to advertise to clients.'),
   'resolver-prefix': flag.string('', 'Key prefix under which the proxies of a cluster register.'),
   'resolver-ttl': flag.signed(0, 'Seconds after which the registration of a stopped proxy expires.'),
   namespace: flag.string('', 'Prefix added to every key.'),

@@ -9,7 +9,7 @@ import {
   WatchStream,
 } from '@quorate/grpc-server';
 import { keepAliveStreams } from '@quorate/grpc-server/internal';
-import { methods, services } from '@quorate/protocol';
+import { type MethodDescriptor, methods, services } from '@quorate/protocol';
 import { limits, type Sharing } from '@quorate/sharing';
 import { callerOf, type Upstream } from '../upstream/upstream.ts';
 import { RangeCache } from './cache/range-cache.ts';
@@ -17,6 +17,9 @@ import { CallForwarder } from './call-forwarder.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { KeepAlives } from './lease/keep-alives.ts';
 import { type Ask, Leasing } from './leasing/leasing.ts';
+import { confine } from './namespace/confine.ts';
+import { type LeaseRule, leaseRules } from './namespace/lease-rules.ts';
+import { LeaseSpace } from './namespace/lease-space.ts';
 import { translations } from './namespace/translations.ts';
 import type { ProxyMembers } from './registration/proxy-members.ts';
 import { clientWatches, credentialsOf } from './watch/client-watches.ts';
@@ -39,7 +42,7 @@ export interface ProxyMethodsOptions {
 const { Range, Put, DeleteRange, Txn } = services['etcdserverpb.KV'];
 const { Watch } = services['etcdserverpb.Watch'];
 const { LeaseKeepAlive } = services['etcdserverpb.Lease'];
-const { AuthEnable } = services['etcdserverpb.Auth'];
+const { AuthEnable, Authenticate } = services['etcdserverpb.Auth'];
 const { MemberList } = services['etcdserverpb.Cluster'];
 
 /** The proxy's implementation of every etcd method, with the state that the methods share. */
@@ -51,6 +54,8 @@ export class ProxyMethods {
   readonly watchMeasures: WatchMeasures = new WatchMeasures();
   readonly #options: ProxyMethodsOptions;
   readonly #forwarder: CallForwarder;
+  /** Undefined without a namespace. */
+  readonly #leaseRules: ReadonlyMap<string, LeaseRule> | undefined;
 
   constructor(options: ProxyMethodsOptions) {
     const { upstream, view, space, sharing } = options;
@@ -59,6 +64,7 @@ export class ProxyMethods {
     this.cache = new RangeCache(this.hub, sharing.bytesMax(limits.proxyAnswers));
     this.keepAlives = new KeepAlives(upstream);
     this.#forwarder = new CallForwarder(upstream, view, space && translations(space));
+    this.#leaseRules = space && leaseRules(new LeaseSpace(space, upstream));
     const ask: Ask = (path, request, caller) => this.#forwarder.unary(path, request, caller);
     const { hub, keepAlives } = this;
     const prefix = options.leasingPrefix;
@@ -74,13 +80,22 @@ export class ProxyMethods {
       this.#keepAlive(),
       ...this.#memberList(),
       this.#authEnable(),
+      this.#authenticate(),
     ];
-    const paths = new Set(own.map(({ path }) => path));
-    const others = [...methods.values()].filter(
-      (method) =>
-        !paths.has(method.path) && method.service !== 'grpc.health.v1.Health' && this.#forwarder.serves(method),
-    );
-    return [...own, ...others.map((descriptor) => this.#forwarder.method(descriptor))];
+    const served = [...methods.values()].filter(({ service }) => service !== 'grpc.health.v1.Health');
+    return served.map((descriptor) => {
+      const method = own.find(({ path }) => path === descriptor.path) ?? this.#forwarder.method(descriptor);
+      return this.#confined(method, descriptor);
+    });
+  }
+
+  #confined(method: AnyMethod, descriptor: MethodDescriptor): AnyMethod {
+    if (this.#leaseRules === undefined) return method;
+    const { path } = descriptor;
+    const leaseRule = this.#leaseRules.get(path);
+    // The hub translates the keys of watches.
+    const isTranslated = this.#forwarder.translates(path) || leaseRule !== undefined || path === Watch.path;
+    return confine(method, descriptor, isTranslated, leaseRule);
   }
 
   #range(): AnyMethod {
@@ -118,6 +133,15 @@ export class ProxyMethods {
     });
   }
 
+  #authenticate(): AnyMethod {
+    const { path, request, response } = Authenticate;
+    return this.#forwarder.unaryMethod(Authenticate, async (raw, call) => {
+      const answer = await this.#forwarder.unary(path, raw, callerOf(call));
+      this.hub.logins.add(request.decode(raw), response.decode(answer).token);
+      return answer;
+    });
+  }
+
   #watch(): AnyMethod {
     const events = new EventsEncoder();
     // The members report progress themselves, and send large events in one piece.
@@ -130,8 +154,12 @@ export class ProxyMethods {
   }
 
   #keepAlive(): AnyMethod {
+    const { path, request } = LeaseKeepAlive;
+    const rule = this.#leaseRules?.get(path);
     const open = keepAliveStreams(async (id, call) => {
-      const answer = await this.keepAlives.renew(id, credentialsOf(call));
+      const renew = (sent: bigint) => this.keepAlives.renew(sent, credentialsOf(call));
+      const answer = await (rule?.(request.encode({ id }), callerOf(call), (raw) => renew(request.decode(raw).id)) ??
+        renew(id));
       this.#options.view.learn(answer);
       return answer;
     });

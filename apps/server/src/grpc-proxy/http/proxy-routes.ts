@@ -30,6 +30,12 @@ export interface ProxyRoutesOptions {
   readonly metrics: () => string;
 }
 
+/** The routes for the clients of a namespace. A member's metrics may name the users and prefixes of others. */
+export function withoutMemberMetrics(routes: HttpHandler): HttpHandler {
+  const refusal = "a proxy with --namespace serves a member's metrics only at --metrics-addr\n";
+  return (request) => (request.path === '/metrics' ? plainText(403, refusal) : routes(request));
+}
+
 /** The HTTP routes of a proxy: its own health and that of the cluster, and the metrics of both. */
 export function proxyRoutes({ upstream, itself, origins, metrics }: ProxyRoutesOptions): HttpRouter {
   return new HttpRouter()

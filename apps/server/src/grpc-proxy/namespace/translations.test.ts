@@ -33,6 +33,25 @@ describe('in a namespace', () => {
     expect([Buffer.from(start).toString(), Buffer.from(end).toString()]).toEqual([innerKey, innerEnd]);
   });
 
+  it.each([
+    ['p/a', '', [['a', '']]],
+    ['p/a', 'p/c', [['a', 'c']]],
+    ['p/', 'p0', [['\0', '\0']]],
+    ['', '\0', [['\0', '\0']]],
+    ['a', 'p/c', [['\0', 'c']]],
+    ['p/c', 'z', [['c', '\0']]],
+    ['p/', '', []],
+    ['a', '', []],
+    ['q', '', []],
+    ['a', 'p/\0', []],
+    ['p0', '\0', []],
+  ])('a permission from %j to %j shows as %j', (key, rangeEnd, shown) => {
+    const { path, response } = services['etcdserverpb.Auth'].RoleGet;
+    const answer = response.create({ perm: [{ permType: 0, key: bytes(key), rangeEnd: bytes(rangeEnd) }] });
+    const { perm } = response.decode(of(path).leave(response.encode(answer)));
+    expect(perm.map((each) => [each.key, each.rangeEnd].map((name) => Buffer.from(name).toString()))).toEqual(shown);
+  });
+
   it('the prefix alone is not a key', () => {
     expect(() => of(Range.path).enter(RangeRequest.encode(RangeRequest.create()))).toThrow('key is not provided');
   });

@@ -1,5 +1,12 @@
 import { type KeySpace, kvInKeySpace, type Translation } from '@quorate/client-core';
-import { type LeaderKey, type MethodDescriptor, services } from '@quorate/protocol';
+import {
+  isOpenEnd,
+  type LeaderKey,
+  type MethodDescriptor,
+  type Permission,
+  prefixEnd,
+  services,
+} from '@quorate/protocol';
 import { leaveRange } from './leave-range.ts';
 
 /** Translates a method's encoded messages into a key space and back. */
@@ -12,6 +19,7 @@ export interface RawTranslation extends Translation<Uint8Array, Uint8Array> {
 export function translations(space: KeySpace): ReadonlyMap<string, RawTranslation> {
   const { Range, RangeStream, Put, DeleteRange, Txn } = services['etcdserverpb.KV'];
   const { LeaseTimeToLive } = services['etcdserverpb.Lease'];
+  const { RoleGet } = services['etcdserverpb.Auth'];
   const kv = kvInKeySpace(space);
   const range = {
     ...raw(Range, kv.range),
@@ -31,8 +39,37 @@ export function translations(space: KeySpace): ReadonlyMap<string, RawTranslatio
         },
       }),
     ],
+    [
+      RoleGet.path,
+      changing(RoleGet, {
+        leave(response) {
+          response.perm = response.perm.flatMap((permission) => partInside(space, permission));
+        },
+      }),
+    ],
     ...concurrencyTranslations(space),
   ]);
+}
+
+/** What a permission grants within the namespace, if anything. */
+function partInside(space: KeySpace, permission: Permission): Permission[] {
+  const { key, rangeEnd } = permission;
+  const isAfterPrefix = (name: Uint8Array) => Buffer.compare(name, space.prefix) > 0;
+  const isBeyond = (name: Uint8Array) => Buffer.compare(name, prefixEnd(space.prefix)) >= 0;
+  // The first key, and as an end, no end.
+  const zero = Uint8Array.of(0);
+  const reachesIn =
+    rangeEnd.length === 0
+      ? isAfterPrefix(key)
+      : isOpenEnd(rangeEnd) || Buffer.compare(rangeEnd, space.enterKey(zero)) > 0;
+  if (!reachesIn || isBeyond(key)) return [];
+  return [
+    {
+      ...permission,
+      key: isAfterPrefix(key) ? space.leaveKey(key) : zero,
+      rangeEnd: isOpenEnd(rangeEnd) || isBeyond(rangeEnd) ? zero : space.leaveKey(rangeEnd),
+    },
+  ];
 }
 
 /** Locks and elections create keys under a name, and return them in a form that works in other calls. */

@@ -37,6 +37,9 @@ export class FakeMember {
   /** Whether it reports progress before it has sent the events, as early releases of etcd do. */
   reportsEarly = false;
 
+  /** The tokens whose new watches are not confirmed, as at a member that hangs. */
+  readonly hangsFor = new Set<string | undefined>();
+
   /** The part that watches use. */
   readonly upstream = {
     runtime: hostRuntime,
@@ -102,7 +105,7 @@ export class FakeMember {
         const stream = { headers, handler, watchId: nextId++, key, startRevision, next: startRevision };
         this.streams.add(stream);
         this.opened++;
-        this.answer(stream, { created: true });
+        if (!this.hangsFor.has(headers[0]?.[1])) this.answer(stream, { created: true });
       } else if (request?.case === 'cancelRequest') {
         for (const stream of watches) if (stream.watchId === request.value.watchId) this.streams.delete(stream);
       } else if (this.reportsEarly || watches.every(isSynced)) this.answer({ handler, watchId: -1n }, {});

@@ -10,8 +10,9 @@ export class WatchClient {
   readonly source: WatchSource;
   #nextId = 0n;
 
-  constructor(hub: SharedWatches) {
-    const call = { header: () => undefined, fail: ({ message }: Error) => this.heard.push(message) };
+  constructor(hub: SharedWatches, token?: string) {
+    const header = (name: string) => (name === 'token' ? token : undefined);
+    const call = { header, fail: ({ message }: Error) => this.heard.push(message) };
     this.source = clientWatches(hub, call as unknown as StreamCall).open({
       events: (_id, _revision, events) => this.heard.push(...events.map(revisionOf)) > 0,
       progressed: (revision, id) => id === undefined && this.heard.push(`progress ${revision}`),

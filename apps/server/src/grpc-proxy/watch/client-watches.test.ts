@@ -55,6 +55,46 @@ it('a client without a token never gets its events from the watch of one with a 
   hub.close();
 });
 
+/** Two clients that watch `k` with the tokens `first` and `second`. Only the watch with the first gets an event. */
+async function twoWatchers(prepare: (hub: SharedWatches, member: FakeMember) => void) {
+  const member = new FakeMember();
+  const hub = new SharedWatches(member.upstream, new ClusterView(), undefined);
+  hub.logins.add({ name: 'ann', password: 'pw' }, 'first');
+  prepare(hub, member);
+  const [first, second] = [new WatchClient(hub, 'first'), new WatchClient(hub, 'second')];
+  for (const client of [first, second]) client.watch('k', 2);
+  const watchesOf = (token: string) => [...member.streams].filter(({ headers }) => headers[0]?.[1] === token);
+  await expect.poll(() => watchesOf('second')).not.toEqual([]);
+  member.revision++;
+  for (const watch of watchesOf('first')) member.send(watch);
+  expect(first.heard).toEqual([2]);
+  const close = () => {
+    for (const { source } of [first, second]) source.close();
+    hub.close();
+  };
+  return { member, heard: second.heard, watches: watchesOf('second'), [Symbol.dispose]: close };
+}
+
+it.each([
+  ['another user', { name: 'bob', password: 'pw' }, []],
+  ['an earlier user of the same name', { name: 'ann', password: 'earlier' }, []],
+  ['a token from elsewhere', undefined, []],
+  ['the same login', { name: 'ann', password: 'pw' }, [2]],
+])("while its own member is silent, %s hears only its due from ann's watch", async (_, login, due) => {
+  using second = await twoWatchers((hub) => login && hub.logins.add(login, 'second'));
+  expect(second.heard).toEqual(due);
+});
+
+it('a watcher gets no shared event until a member has accepted its own token', async () => {
+  using second = await twoWatchers((hub, member) => {
+    hub.logins.add({ name: 'ann', password: 'pw' }, 'second');
+    member.hangsFor.add('second');
+  });
+  expect(second.heard).toEqual([]);
+  for (const guard of second.watches) second.member.answer(guard, { created: true });
+  await expect.poll(() => second.heard).toEqual([2]);
+});
+
 it.each([
   ['no member can be reached', { isReachable: false }],
   ['compacted', { clusterId: 2n, revision: 9 }],

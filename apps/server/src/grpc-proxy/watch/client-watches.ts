@@ -88,6 +88,7 @@ class ClientWatches implements WatchSource {
   readonly #sink: WatchSink;
   readonly #call: StreamCall;
   readonly #credentials: readonly HeaderField[];
+  readonly #owner: string;
   readonly #watchers = new Map<bigint, ClientWatcher>();
   /** The watchers that have to be resumed, in the order in which they stalled. */
   readonly stalled = new Set<ClientWatcher>();
@@ -100,6 +101,7 @@ class ClientWatches implements WatchSource {
     this.#sink = sink;
     this.#call = call;
     this.#credentials = credentialsOf(call);
+    this.#owner = hub.logins.ownerOf(this.#credentials);
     const stream = {
       watchers: () => this.#watchers.values(),
       revision: () => hub.view.revision(),
@@ -111,8 +113,7 @@ class ClientWatches implements WatchSource {
 
   add(options: WatcherOptions): void {
     const startRevision = options.startRevision || this.#hub.view.revision() + 1;
-    // A watcher without a token has no guard, so it must not live on the watch of one with a token.
-    const range = { ...this.#hub.enter(options), owner: this.#credentials.length > 0 ? 'users' : '' };
+    const range = { ...this.#hub.enter(options), owner: this.#owner };
     const watcher = new ClientWatcher(this, options.watchId, range, this.#credentials, startRevision);
     this.#watchers.set(options.watchId, watcher);
     this.progress.added(watcher);
@@ -122,7 +123,11 @@ class ClientWatches implements WatchSource {
     });
   }
 
-  /** Its events may come from another user's watch. One of its own, without events, ends when its right does. */
+  /**
+   * Its events may come from a watch with another token of its user, and the member that `permit` has asked may lag. So
+   * it also has a watch with its own token, without events. It gets nothing before a member has accepted that, and ends
+   * with it.
+   */
   #guard(watcher: ClientWatcher, revision = this.#hub.view.revision()): void {
     const { credentials, watchId } = watcher;
     if (credentials.length === 0 || this.#watchers.get(watchId) !== watcher) return;
@@ -131,6 +136,11 @@ class ClientWatches implements WatchSource {
       credentials,
       watch: undefined,
       isOpen: true,
+      accepted: () => {
+        if (watcher.isAccepted) return;
+        watcher.isAccepted = true;
+        if (this.stalled.has(watcher)) queueMicrotask(() => this.#resume(watcher));
+      },
       events: ignore,
       progressed: ignore,
       interrupted: ignore,
@@ -169,9 +179,14 @@ class ClientWatches implements WatchSource {
     let left = this.stalled.size;
     for (const watcher of this.stalled) {
       if (!this.isOpen || left-- === 0) return;
-      this.stalled.delete(watcher);
-      if (this.#watchers.get(watcher.watchId) === watcher) this.#hub.resume(watcher);
+      this.#resume(watcher);
     }
+  }
+
+  #resume(watcher: ClientWatcher): void {
+    if (!this.isOpen) return;
+    this.stalled.delete(watcher);
+    if (this.#watchers.get(watcher.watchId) === watcher) this.#hub.resume(watcher);
   }
 
   close(): void {
@@ -223,6 +238,8 @@ class ClientWatcher implements Follower {
   next: number;
   watch: FollowedWatch | undefined;
   guard: Follower | undefined;
+  /** Whether a member has accepted its guard, if it needs one. */
+  isAccepted: boolean;
 
   constructor(
     client: ClientWatches,
@@ -236,10 +253,11 @@ class ClientWatcher implements Follower {
     this.range = range;
     this.credentials = credentials;
     this.next = startRevision;
+    this.isAccepted = credentials.length === 0;
   }
 
   get isOpen(): boolean {
-    return this.#client.isOpen;
+    return this.#client.isOpen && this.isAccepted;
   }
 
   get revisionMax(): number {

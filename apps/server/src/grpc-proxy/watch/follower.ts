@@ -39,6 +39,8 @@ export interface Follower {
   watch: FollowedWatch | undefined;
   /** Whether it currently accepts events. */
   readonly isOpen: boolean;
+  /** A member has accepted its watch. It may be told more than once. */
+  accepted?(): void;
   events(revision: number, events: readonly Uint8Array[]): void;
   /** Events wait for it, or its watch does. It has to be resumed when it accepts them again. */
   stalled?(): void;

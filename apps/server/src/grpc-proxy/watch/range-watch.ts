@@ -78,6 +78,7 @@ export class RangeWatch implements FollowedWatch {
   add(follower: Follower): void {
     this.followers.add(follower);
     follower.watch = this;
+    if (this.isLive) follower.accepted?.();
     this.feed(follower);
   }
 
@@ -146,6 +147,7 @@ export class RangeWatch implements FollowedWatch {
       this.isLive = true;
       this.#failures = 0;
       this.#withoutLeader = 0;
+      for (const follower of [...this.followers]) follower.accepted?.();
       this.askProgress();
       if (revision < this.#seenRevision) void this.#endIfRestored();
     } else if (events.length > 0) {

@@ -4,6 +4,7 @@ import { limits } from '@quorate/sharing';
 import type { Upstream } from '../../upstream/upstream.ts';
 import type { ClusterView } from '../cluster-view.ts';
 import type { Follower, WatchedRange } from './follower.ts';
+import { Logins } from './logins.ts';
 import { MemberStreams } from './member-streams.ts';
 import { RangeWatch, type WatchContext } from './range-watch.ts';
 import type { EventMemory } from './recent-events.ts';
@@ -25,6 +26,7 @@ export class SharedWatches implements WatchContext {
   readonly space: KeySpace | undefined;
   readonly recentBytesMax: number;
   readonly eventMemory: EventMemory;
+  readonly logins: Logins = new Logins();
   readonly #watches = new Map<string, RangeWatch[]>();
   readonly #progress: Timer;
   heldWatches = 0;
