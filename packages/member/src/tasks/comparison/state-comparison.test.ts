@@ -1,6 +1,6 @@
 import { pause, silentLogger } from '@quorate/ports';
 import { AuthRoleAddRequest, LeaseGrantRequest, LeaseRevokeRequest } from '@quorate/protocol';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { memberOf, TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
 import { Comparison } from './comparison.ts';
 import { StateComparison, type StateComparisonOptions } from './state-comparison.ts';
@@ -42,7 +42,7 @@ async function setUp(isEtcd = false) {
     await own.round();
     return Object.entries(asker.member.agreement.differingIn).flatMap(([part, ids]) => (ids.has(other.id) ? part : []));
   };
-  return { cluster, asker, other, logged, round, hooks, reachable, compare };
+  return { cluster, asker, other, logged, round, hooks, reachable, compare, states };
 }
 
 const changes: Record<string, (state: TestMember['member']['state']) => unknown> = {
@@ -168,6 +168,19 @@ it('a member that has restarted since it caught up does not differ', async () =>
   await cluster.clock.advance(500);
   hooks.around = async (view) => ({ ...view(), digests: earlier });
   expect([await round(), asker.member.agreement.dispute]).toEqual([[], undefined]);
+});
+
+it('a member is outvoted by others that are always a moment behind it', async () => {
+  const { cluster, asker, round, hooks, reachable, states } = await setUp();
+  reachable.add(cluster.leader.id);
+  const earlier = cluster.leader.member.agreement.digests;
+  await cluster.leader.grant(2n, 600);
+  await cluster.clock.advance(500);
+  changes.users?.(asker.member.state);
+  const catchUp = vi.spyOn(states, 'catchUp');
+  hooks.around = async (view) => (catchUp.mock.calls.length > 0 ? view() : { ...view(), digests: earlier });
+  await round();
+  expect(asker.member.state.damage.isOutvoted).toBe(true);
 });
 
 it.each([false, true])('a copy with confirmed keys stays a copy only if it has wrong users (%s)', async (differs) => {

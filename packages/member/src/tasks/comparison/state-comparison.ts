@@ -81,25 +81,30 @@ export class StateComparison {
     if (isConfirmed) await this.#comparison.confirm('state', copy);
   }
 
-  /** A difference must show twice: a member of an earlier release that restarts in between seems to have caught up. */
-  async #compareWith(peer: ClusterMember): Promise<Seen> {
+  /**
+   * A difference must show twice: a member of an earlier release that restarts in between seems to have caught up.
+   * Undefined if the member lags although it has caught up.
+   */
+  async #compareWith(peer: ClusterMember): Promise<Seen | undefined> {
     const differs = ({ members, users, usersRevision, leases }: Seen) => members || users || usersRevision || leases;
     const glance = await this.#look(peer, false);
-    if (!differs(glance)) return glance;
+    if (glance && !differs(glance)) return glance;
     const first = await this.#look(peer, true);
-    if (!differs(first)) return first;
+    if (!first || !differs(first)) return first;
     const second = await this.#look(peer, true);
+    if (!second) return undefined;
     const twice = (part: keyof Differences) => (second[part] && !first[part] ? undefined : second[part]);
     const [members, users, leases] = [twice('members'), twice('users'), twice('leases')];
     return { ...second, members, users, leases, usersRevision: twice('usersRevision') };
   }
 
-  async #look(peer: ClusterMember, catchesUp: boolean): Promise<Seen> {
+  async #look(peer: ClusterMember, catchesUp: boolean): Promise<Seen | undefined> {
     using trail = new StateTrail(this.#member);
     if (catchesUp) await this.#options.catchUp(peer.peerUrls);
     const view = await this.#options.viewOf(peer.peerUrls);
     if (catchesUp) await this.#member.linearizableBarrier();
-    return { peer, view, ...trail.differencesOf(view) };
+    const differences = trail.differencesOf(view);
+    return differences && { peer, view, ...differences };
   }
 
   #report({ peer, view, members, users, usersRevision, leases }: Seen): void {
@@ -125,6 +130,7 @@ export class StateComparison {
   }
 }
 
-async function fulfilled<T>(promises: readonly Promise<T>[]): Promise<T[]> {
-  return (await Promise.allSettled(promises)).flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+async function fulfilled<T>(promises: readonly Promise<T | undefined>[]): Promise<T[]> {
+  const results = await Promise.allSettled(promises);
+  return results.flatMap((result) => (result.status === 'fulfilled' ? (result.value ?? []) : []));
 }

@@ -51,13 +51,15 @@ export class StateTrail {
     this.#stop();
   }
 
-  /** Anything but 0 counts only if both members have caught up as described above. */
-  differencesOf(view: StateView): Differences {
+  /**
+   * Anything but 0 counts only if both members have caught up as described above. Undefined if the other one lacks
+   * entries that this one had at the beginning: it follows a moment later, or applies its log again after a restart.
+   */
+  differencesOf(view: StateView): Differences | undefined {
     const { state } = this.#member;
     if (this.#backend !== state.backend || state.isReplacing) throw new Error('the database was replaced meanwhile');
     const [first, last, theirs] = [this.#first, this.#describe(), describe(view)];
-    // It has restarted since it caught up, and applies its log again.
-    if ((theirs.index ?? Infinity) < (first.index ?? 0)) throw new Error('it has not caught up');
+    if ((theirs.index ?? Infinity) < (first.index ?? 0)) return undefined;
     const of = (part: 'members' | 'users' | 'usersRevision', isSteady: boolean) => {
       const text = theirs[part];
       if (text === first[part] || text === last[part]) return 0;
