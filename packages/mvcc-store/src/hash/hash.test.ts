@@ -60,6 +60,19 @@ it('the progress of a compaction does not affect the hash', async () => {
   expect(late).toEqual(early);
 });
 
+it.each([0, 10])('nor does it if no key is left, %i revisions after the compaction', async (later) => {
+  const test = await openTestStore({ compactionBatchMax: 5 });
+  for (let i = 0; i < 60; i++) test.store.put(put(`key${i % 7}`, `${i}`));
+  test.store.deleteRange(remove('key', 'kez'));
+  test.store.compact(test.store.revision - later).done.catch(() => {});
+  const hashes = new Set<number>();
+  for (const ms of [0, 25, 10_000]) {
+    await test.clock.advance(ms);
+    hashes.add((await hashKv(test, 0)).hash);
+  }
+  expect(hashes.size).toBe(1);
+});
+
 it('later writes do not affect the hash', async () => {
   writeRecorded(opened);
   const asked = opened.store.hashKv(0);

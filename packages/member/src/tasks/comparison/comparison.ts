@@ -158,7 +158,7 @@ export class Comparison {
     let compared = await look();
     // Nobody can say which of its two hashes is right, so this is no reason to replace its database.
     if (isUnsteady) return { ...compared, suspectIds: [id] };
-    // If no key is left, the hashes of healthy members differ during a compaction. So a difference must show twice.
+    // If no key is left, etcd and earlier releases have other hashes during a compaction. So it must show twice.
     if (compared.suspectIds.length > 0) compared = await pause(this.#options.clock, secondLookMs).then(look);
     if (options.revision === undefined && compared.independentIds.includes(id)) await this.confirm('keys', copy);
     this.#conclude(parts.keys, compared);
