@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { EtcdClient } from '@quorate/client';
 import { AuthUser, KeyValue, revisionKey } from '@quorate/protocol';
 import { it } from 'vitest';
 import { Authority, tlsFlags } from './cluster/certificates.ts';
@@ -9,6 +10,7 @@ import { hashesOf } from './harm/probe.ts';
 import { gaugeOf } from './metrics/scrape.ts';
 import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
+import { startProxy } from './process/start-proxy.ts';
 import { findEarlierRelease } from './programs/earlier-release.ts';
 
 type Three = [MemberProcess, MemberProcess, MemberProcess];
@@ -125,9 +127,17 @@ it.concurrent('a deleted user that one member still has reads nothing there, and
   });
   await restart(odd);
   await odd.log.waitFor('its users or roles differ from those of', patience.timeout);
+  // The verdict is in force from the first request after a restart.
+  await odd.bounce();
   const refuses = (command: string) =>
     expect(etcdctl(odd, `--user=gone:secret ${command}`)).rejects.toThrow('a majority has outvoted this member');
-  await Promise.all(['get k', 'get k --consistency=s', 'put k other', 'member remove 1'].map(refuses));
+  const reads = ['get k', 'get k --consistency=s', 'user list', 'lease list', 'lease timetolive 1 --keys'];
+  await Promise.all([...reads, 'put k other', 'member remove 1'].map(refuses));
+  const post = (path: string, body: object, headers = {}) =>
+    fetch(`${odd.endpoint}/v3/${path}`, { method: 'POST', body: JSON.stringify(body), headers });
+  const login = await post('auth/authenticate', { name: 'gone', password: 'secret' });
+  const { token } = (await login.json()) as { token: string };
+  expect((await post('usage/status', {}, { authorization: token })).status).toBe(503);
   await etcdctl(sound, '--user=root:secret put k later');
   await odd.stop();
   odd.restart(odd.kind, ['--auto-replace']);
@@ -167,6 +177,33 @@ it.concurrent.for([{ user: [] }, { user: ['--user=root:secret'] }])(
     }
   },
 );
+
+it.concurrent('the watches of the SDK and the proxy leave an outvoted member, and that of the JSON gateway ends', async ({
+  expect,
+}) => {
+  await using cluster = await Cluster.start([{}, {}, {}]);
+  const [sound, odd, third] = cluster.members as Three;
+  const [, lease = ''] = (await etcdctl(odd, 'lease grant 600')).split(' ');
+  await etcdctl(odd, 'put k value');
+  await third.stop();
+  await stopAndEdit(odd, 'lease', (bucket) => bucket.delete(Buffer.from(lease, 'hex')));
+  await restart(odd);
+  const endpoints = [odd.endpoint, third.endpoint];
+  await using proxy = await startProxy('grpc-proxy', [`--endpoints=${endpoints}`]);
+  await using direct = new EtcdClient({ endpoints });
+  await using proxied = new EtcdClient({ endpoints: proxy.endpoint });
+  const watches = [direct, proxied].map((client) => client.watch('k', { startRevision: 1 })[Symbol.asyncIterator]());
+  const next = () => Promise.all(watches.map(async (watch) => `${Buffer.from((await watch.next()).value.kv.value)}`));
+  expect(await next()).toEqual(['value', 'value']);
+  const body = JSON.stringify({ create_request: { key: btoa('k') } });
+  const stream = await fetch(`${odd.endpoint}/v3/watch`, { method: 'POST', body });
+  await restart(third);
+  expect(await stream.text()).toContain('a majority has outvoted this member');
+  await expect.poll(() => disputesOf(sound), patience).toEqual([0]);
+  await at(sound).output(['put', 'k', 'leased', `--lease=${lease}`]);
+  expect(await next()).toEqual(['leased', 'leased']);
+  for (const client of [direct, direct, proxied, proxied]) expect(await client.kv.getText('k')).toBe('leased');
+});
 
 const earlier = findEarlierRelease('e5d5cd8a');
 

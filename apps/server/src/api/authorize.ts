@@ -23,14 +23,18 @@ export function authorize<Request>(member: Member, row: MethodRow<Request>, requ
 /**
  * While a difference between members is undecided, nobody knows what a write would change or a linearizable read must
  * return. All else goes on, so that leases stay alive and the operator can look at the data, save it and remove a
- * member. An outvoted member shows no keys at all. If its users are wrong, it cannot tell who may change the cluster
- * either.
+ * member. An outvoted member shows no keys at all. If its users are wrong, it neither shows them, nor can it tell who
+ * may change the cluster.
  */
-function requireTrusted<Request>({ agreement }: Member, row: MethodRow<Request>): void {
-  const isWrite = row.entry !== undefined && row.entry !== 'alarm' && !row.onlyReads;
-  if (isWrite || (row.keys && row.catchesUp === 'always')) agreement.requireUndisputed();
-  else if (row.keys || (row.who === 'root' && !row.onlyReads && agreement.differingIn.users.size > 0))
-    agreement.requireNotOutvoted();
+function requireTrusted<Request>({ agreement, state: { damage } }: Member, row: MethodRow<Request>): void {
+  const isOfData = row.entry !== undefined && row.entry !== 'alarm';
+  if (isOfData ? !row.onlyReads : row.keys && row.catchesUp === 'always') agreement.requireUndisputed();
+  if (!damage.isOutvoted) return;
+  const showsKeys = row.keys || (row.lease && row.onlyReads);
+  const needsUsers = (isOfData && row.entry !== 'authStatus') || (row.who === 'root' && !row.onlyReads);
+  // After a restart, only the noted verdict tells what is wrong.
+  const hasWrongUsers = agreement.differingIn.users.size > 0 || damage.found?.problem.includes('users or roles');
+  if (showsKeys || (needsUsers && hasWrongUsers)) agreement.requireNotOutvoted();
 }
 
 /** True for everybody while authentication is off. */

@@ -41,6 +41,7 @@ export function createLeaseBackend(pipeline: Pipeline, activity?: Activity): Lea
     ({ request: { id } }) => member.leases.renewAtOnce(id) ?? member.leases.renew(id).then((ttl) => ttl ?? 0),
   );
   const leases = pipeline.operation(LeaseLeases, async ({ caller, call }) => {
+    member.agreement.requireNotOutvoted();
     const header = ResponseHeader.create({ revision: member.state.store.revision });
     const ids = await member.state.lessor.leases(() => call.cancelled);
     await requireReadable(member, caller, ids);

@@ -13,6 +13,7 @@ export function usageMethod(api: Api, usage: MemberUsage, quotaBytes: number): A
   return ownMethod(api, services['quoratepb.Usage'].Status, async ({ request, caller, call, account }) => {
     const { prefix, limit, separator, quotasOnly } = request;
     if (separator.length > 1) throw new RpcError(StatusCode.InvalidArgument, 'the separator must be a single byte');
+    if (!quotasOnly) member.agreement.requireNotOutvoted();
     // The request's memory is not ours for longer than this turn.
     const query = { prefix: Uint8Array.from(prefix), limit, separator: separator[0] };
     const { dbSize, dbSizeInUse, dbSizeQuota } = statusOf(member, quotaBytes);
