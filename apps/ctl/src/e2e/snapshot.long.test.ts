@@ -1,9 +1,13 @@
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { EtcdClient } from '@quorate/client';
+import { createConnection, currentEndpoint } from '@quorate/client/raw';
 import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
 import { expect, it } from 'vitest';
+import { stopAndChange } from '../../../../tools/e2e/src/damage/stop-and-change.ts';
+import { gaugeOf } from '../../../../tools/e2e/src/metrics/scrape.ts';
 import { PeerNetwork } from '../../../../tools/e2e/src/network/peer-network.ts';
+import { startProxy } from '../../../../tools/e2e/src/process/start-proxy.ts';
 import { Cluster, MemberProcess } from './harness.ts';
 import { runTool } from './run-tool.ts';
 
@@ -52,6 +56,43 @@ it('saves from a member that is up to date, and deletes nothing for the snapshot
   await using client = new EtcdClient({ endpoints: lost.endpoint, callTimeoutMs: 1000 });
   await expect(client.maintenance.snapshot().next()).rejects.toThrow('pass allowStale');
   expect(await client.maintenance.snapshot({ allowStale: true }).next()).toMatchObject({ done: false });
+});
+
+it('a proxy takes the snapshot from a member that is up to date', async () => {
+  await using network = new PeerNetwork();
+  await using cluster = await Cluster.start([{}, {}, {}], network);
+  const [lost, other] = cluster.members as [MemberProcess, MemberProcess];
+  await using proxy = await startProxy('grpc-proxy', [`--endpoints=${lost.endpoint},${other.endpoint}`]);
+  network.isolate([lost]);
+  await expect.poll(async () => (await ctl(`--endpoints ${other.endpoint} put a 1`)).code).toBe(0);
+  await expect.poll(() => gaugeOf(lost, 'etcd_server_has_leader')).toBe(0);
+  const file = join(lost.folder, 'saved.db');
+  // Without a check of its own, as etcd's `etcdctl` saves, the command would get each member in turn.
+  for (const flag of [' --allow-stale', ' --allow-stale', '', '']) {
+    expect(await ctl(`--endpoints ${proxy.endpoint} snapshot save ${file}${flag}`)).toMatchObject({ code: 0 });
+    expect(JSON.parse((await ctl(`snapshot status ${file} -w json`)).stdout).revision).toBe(2);
+  }
+  await other.stop('SIGKILL');
+  expect(await ctl(`--endpoints ${proxy.endpoint} snapshot save ${file} --allow-stale`)).toMatchObject({ code: 0 });
+});
+
+it('of several members, passes over one that is outvoted or that the alarm CORRUPT names', async () => {
+  await using cluster = await Cluster.start([{}, {}, {}]);
+  const [sound, odd, named] = cluster.members as [MemberProcess, MemberProcess, MemberProcess];
+  await ctl(`--endpoints ${sound.endpoint} put k value`);
+  await stopAndChange(odd);
+  odd.restart();
+  await odd.log.waitFor('its keys differ from those of', 120_000);
+  const post = (path: string, body: object) =>
+    fetch(`${named.endpoint}/v3/maintenance/${path}`, { method: 'POST', body: JSON.stringify(body) });
+  const { header } = (await (await post('status', {})).json()) as { header: { member_id: string } };
+  await post('alarm', { action: 'ACTIVATE', memberID: header.member_id, alarm: 'CORRUPT' });
+  const chosenOf = async (...members: MemberProcess[]) => {
+    const { transport, close } = createConnection({ endpoints: members.map(({ endpoint }) => endpoint) });
+    return currentEndpoint(transport).finally(close);
+  };
+  for (let round = 0; round < 10; round++) expect(await chosenOf(odd, named, sound)).toBe(sound.endpoint);
+  expect(await chosenOf(named)).toBe(named.endpoint);
 });
 
 for (const release of [undefined, '3.4', '3.5'] as const) {

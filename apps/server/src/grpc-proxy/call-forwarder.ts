@@ -15,6 +15,7 @@ import { type ClusterView, headerOf } from './cluster-view.ts';
 import type { RawTranslation } from './namespace/translations.ts';
 
 const { Range, Txn } = services['etcdserverpb.KV'];
+const { Snapshot } = services['etcdserverpb.Maintenance'];
 
 /** Answers up to this size are translated in one go, which takes a millisecond at most. */
 const longAnswerBytes = 64 * 1024;
@@ -91,7 +92,7 @@ export class CallForwarder {
   /** Each direction is paused while its receiver does not read. */
   #stream(path: string, call: StreamCall): StreamReceiver<Uint8Array> {
     const translation = this.#translations?.get(path);
-    const opened = this.#upstream.stream(path, callerOf(call), {
+    const opened = this.#upstream[path === Snapshot.path ? 'streamAtCurrent' : 'stream'](path, callerOf(call), {
       message: (bytes) => {
         if (call.write(translation === undefined ? bytes : translation.leave(bytes))) return;
         void opened.then((stream) => {

@@ -18,7 +18,7 @@ import {
   UpstreamCall,
 } from '@quorate/grpc-server/internal';
 import type { HeaderField, Http2ClientConnection } from '@quorate/http2';
-import type { MethodDescriptor } from '@quorate/protocol';
+import { type MethodDescriptor, RangeRequest, services } from '@quorate/protocol';
 import { methodRows } from '@quorate/protocol/internal';
 import { type ConnectionSettings, UpstreamMember } from './upstream-member.ts';
 
@@ -27,6 +27,18 @@ const connectMsDefault = 5_000;
 
 /** Number of lost connections after which a call fails. */
 const attemptsMax = 5;
+
+/** How long members may take to show that they are up to date, in milliseconds: as long as they wait for a quorum. */
+const confirmMsMax = 7_000;
+
+const { Range } = services['etcdserverpb.KV'];
+const { MemberList } = services['etcdserverpb.Cluster'];
+
+/** Linearizable reads. Only a member with sound keys serves the first, and etcd 3.4 skips the quorum for the second. */
+const confirmations = [
+  [Range.path, Range.request.encode(RangeRequest.create({ key: Buffer.from('health'), countOnly: true }))],
+  [MemberList.path, MemberList.request.encode({ linearizable: true })],
+] as const;
 
 /** The caller on whose behalf a member is asked, and the deadline. */
 export interface ForwardedCaller {
@@ -131,6 +143,25 @@ export class Upstream {
   async stream(path: string, caller: ForwardedCaller, handler: AnswerHandler): Promise<UpstreamCall> {
     const needsVoter = !isServedByLearners(path, true);
     return this.#withConnection(caller.signal, needsVoter, (picked) => this.#open(picked, path, caller, handler));
+  }
+
+  /**
+   * Opens it at a member that has all acknowledged writes, if one shows that. The client cannot see to this, since each
+   * of its calls reaches another member.
+   */
+  async streamAtCurrent(path: string, caller: ForwardedCaller, handler: AnswerHandler): Promise<UpstreamCall> {
+    for (const [probe, request] of this.#members.members.length > 1 ? confirmations : []) {
+      const headers = [...caller.headers, ['hasleader', 'true'] as const];
+      const asker = { headers, signal: timeoutSignal(confirmMsMax, this.runtime.clock) };
+      const checks = this.#members.members.flatMap((member) => {
+        const { connection } = member;
+        return connection ? this.#attempt({ member, connection }, probe, request, asker).then(() => member) : [];
+      });
+      const member = await Promise.any(checks).catch(() => undefined);
+      const connection = member?.connection;
+      if (connection) return this.#open({ member, connection }, path, caller, handler);
+    }
+    return this.stream(path, caller, handler);
   }
 
   close(): void {
