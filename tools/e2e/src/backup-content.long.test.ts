@@ -70,6 +70,29 @@ it.concurrent(
   testMsMax,
 );
 
+it.concurrent.for([
+  { verdict: 'the operator removes it', size: 2 },
+  { verdict: 'a majority outvotes it while it is down', size: 3 },
+])('the backups of a member that differs are suspect once $verdict', { timeout: testMsMax }, async ({ size }) => {
+  const target = join(folder, `overruled-${size}`);
+  await using cluster = await Cluster.start(Array.from({ length: size }, () => ({ flags: [`--backup-to=${target}`] })));
+  const [odd, sound, third] = cluster.members as [MemberProcess, MemberProcess, MemberProcess?];
+  const list = () => ctl('backup', 'list', `--from=${target}`);
+  const [, id = ''] = (await at(odd, 'endpoint', 'status')).split(', ');
+  await lead(odd, cluster);
+  await at(odd, 'put', 'k', 'value');
+  await until(list, /, [12], 2, /);
+  await third?.stop();
+  await stopAndChange(odd);
+  odd.restart();
+  await until(() => logOf(sound), 'refusing writes');
+  expect(await list()).not.toContain('is suspect');
+  if (third) await odd.stop().then(() => third.restart());
+  else await until(() => at(sound, 'member', 'remove', id), 'removed');
+  await until(list, 'is suspect');
+  await until(() => diff(target, sound), /^$/);
+});
+
 it.concurrent(
   'backup run takes no base backup from the etcd member that differs',
   async () => {

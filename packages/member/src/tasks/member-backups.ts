@@ -225,10 +225,13 @@ export class MemberBackups {
   }
 }
 
-/** A member that was outvoted speaks for itself, and the leader for those that an alarm names. */
-function suspectsOf({ id, leadership, state: { alarms, damage } }: Replica): readonly bigint[] {
+/**
+ * A member that was outvoted speaks for itself. It may be down or removed, so the others name it too. The leader adds
+ * those that an alarm names.
+ */
+function suspectsOf({ id, leadership, agreement, state: { alarms, damage } }: Replica): readonly bigint[] {
   const named = leadership.isLeader ? alarms.list(AlarmType.Corrupt).map(({ memberId }) => memberId) : [];
-  return damage.isOutvoted ? [id] : named;
+  return damage.isOutvoted ? [id] : [...named, ...agreement.overruledIds];
 }
 
 /** Whether this member verifies the backups: the first that is reachable and does not lead, or else the leader. */

@@ -35,6 +35,8 @@ export class Agreement {
     users: new Set(),
     leases: new Set(),
   };
+  /** @internal The members that a majority with this one has outvoted, or that were removed during a dispute. */
+  readonly overruledIds = new Set<bigint>();
   /** A range in which another member has found this one to differ, until this one compares it too. */
   doubted: RangeHash | undefined;
   /** The latest compaction that another member has asked with. It fails on a member that has lost revisions. */

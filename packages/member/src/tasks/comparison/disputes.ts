@@ -79,7 +79,11 @@ export class Disputes {
     const { comparedIds, differingIds, majorityIds, opinions } = compared;
     const found = wanted.part ? wanted : { from: hashed.from, to: hashed.to };
     const hasMajority = majorityIds.length > 0;
+    const isRight = majorityIds.includes(this.#member.id);
+    const { overruledIds } = this.#member.agreement;
+    for (const id of majorityIds) if (!this.#byId.has(id)) overruledIds.delete(id);
     for (const id of differingIds) {
+      if (isRight) overruledIds.add(id);
       const dispute: Dispute = this.#byId.get(id) ?? new Map();
       if (isNewIn(dispute, found)) this.#byId.set(id, dispute.set(found, hasMajority));
     }
@@ -88,7 +92,8 @@ export class Disputes {
       if (opinions.some(({ memberId, isOutvoted }) => memberId === id && isOutvoted)) decide(dispute, () => true);
       if (!dispute.has(wanted)) continue;
       const isSilent = !comparedIds.includes(id);
-      if (isSilent && !isDecided(dispute) && majorityIds.includes(this.#member.id)) {
+      if (isSilent && !isDecided(dispute) && isRight) {
+        overruledIds.add(id);
         this.#logger.warn('a majority has outvoted a member that does not respond', { 'member-id': hexId(id) });
       }
       if (!isSilent && !differingIds.includes(id)) dispute.delete(wanted);
@@ -99,13 +104,20 @@ export class Disputes {
 
   /** Takes the word of a majority on all current keys for every range in which these members differ. */
   outvote(ids: readonly bigint[]): void {
-    for (const id of ids) decide(this.#byId.get(id) ?? new Map(), isOfKeys);
+    const { agreement, state } = this.#member;
+    for (const [id, dispute] of this.#byId) {
+      if (!ids.includes(id)) continue;
+      decide(dispute, isOfKeys);
+      if (isDecided(dispute) && !state.damage.isOutvoted) agreement.overruledIds.add(id);
+    }
   }
 
   /** Forgets members that agree or are removed, and updates this member's agreement and notes. */
   async publish(): Promise<void> {
     const { state, agreement, databaseNotes } = this.#member;
     for (const [id, dispute] of this.#byId) {
+      // That is the operator's verdict.
+      if (!state.membership.get(id) && dispute.size > 0 && !isDecided(dispute)) agreement.overruledIds.add(id);
       // All keys are too many to compare again only to see whether an outvoted member has been repaired.
       if (isDecided(dispute)) dispute.delete(parts.keys);
       if (dispute.size === 0 || !state.membership.get(id)) this.#byId.delete(id);
