@@ -43,8 +43,8 @@ export function mayBeStale(error: unknown): error is EtcdError {
 
 /**
  * A linearizable list of members waits for a quorum and for the member's log, as a read of keys does. Unlike that read,
- * it is also served by our learners, and by a member whose keys are disputed. A member without a leader refuses at once,
- * so that a proxy passes the next attempt to another one.
+ * it is also served by our learners, and by a member whose keys are disputed. A member without a leader refuses at
+ * once, so that a proxy passes the next attempt to another one.
  */
 async function catchUp(transport: Transport, options: CallOptions): Promise<StatusResponse> {
   const read = <Request, Response>(method: MethodDescriptor<Request, Response>, request: Request) =>
