@@ -260,6 +260,10 @@ export const ofQuorum = {
         'To keep this data instead, stop that cluster, and start this member again. If it has no quorum then, or still refuses, start it once with --force-new-cluster.',
       'restored-alone':
         'To restore all members, stop them, and run `{command}` on each, with its own name and directory. To go on with this one alone, stop the others, and let --initial-cluster name only this member.',
+      'restored-for-other':
+        'Each member needs a restore of its own. Run `{command}` here, with the same file and other options as for the others.',
+      'others-files':
+        'Start it with its own data directory. If that is lost, move {directory} aside, and run `quoratectl member replace {name}`.',
       forced:
         'To rejoin that cluster, remove --force-new-cluster. To give up its writes, stop its members, and start this one again.',
       backups:

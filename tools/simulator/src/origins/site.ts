@@ -23,6 +23,8 @@ export class Site {
   readonly disks = new Map(names.map((name) => [name, new SimulatedDisk()]));
   /** Why each member has last exited. */
   readonly errors = new Map<Name, string>();
+  /** Members that follow a leader after their next start, but never publish themselves. */
+  readonly stalled = new Set<Name>();
   readonly #switchboard = new Switchboard(this.clock);
   readonly #running = new Map<Name, Promise<RunningMember | undefined>>();
   readonly #random: SeededRandom;
@@ -39,7 +41,9 @@ export class Site {
       this.#running.delete(name);
       return undefined;
     };
+    const hit = (point: string) => (point === 'beforePublishing' ? new Promise<void>(() => {}) : undefined);
     const machine = {
+      ...(this.stalled.has(name) && { hooks: { failpoints: { hit, skips: () => false } } }),
       clock: this.clock,
       random: new SeededRandom(this.#random.below(2 ** 32)),
       disk: this.#diskOf(name),

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { foundingTerm } from '@quorate/protocol';
+import { revisionOfFingerprint } from '@quorate/snapshot/internal';
 import { isUnused } from '../../boot/boot-log.ts';
 import type { BootedMember } from '../../boot/open-state.ts';
 import {
@@ -63,9 +64,19 @@ export class OriginGate implements PeerGate {
     return encodeOrigin(this.own);
   }
 
+  /**
+   * Whether another member is known to be of another origin. A cluster that etcd or an earlier release has founded may
+   * know nothing of its own. But no member of a restored cluster has data from before the revision of the restore.
+   */
+  differsFrom(theirs: Origin): boolean {
+    const [own, { revision }] = [this.origin, this.#booted.state.store];
+    const isEarlier = !own.id && revision > 1 && revision < revisionOfFingerprint(theirs.data ?? '');
+    return isEarlier || originsDiffer(own, theirs);
+  }
+
   refusal(id: bigint | undefined, texts: OriginTexts): string | undefined {
     const [own, theirs] = [this.origin, decodeOrigin(texts)];
-    if (originsDiffer(own, theirs)) return mismatch(own, theirs);
+    if (this.differsFrom(theirs)) return mismatch(own, theirs);
     if (id === undefined) return undefined;
     if (this.#booted.state.membership.get(id)) this.#shownBy.set(id, theirs);
     if (own.id && theirs.id) return undefined;

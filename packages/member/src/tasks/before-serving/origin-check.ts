@@ -1,11 +1,12 @@
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { assert, type Clock, type Logger, Periodic, RepeatedWarning } from '@quorate/ports';
 import { hexId } from '@quorate/protocol';
+import type { ClusterMember } from '@quorate/snapshot';
 import { urlsOf } from '../../boot/join/bootstrap.ts';
 import type { Callers, InitialCluster, PeerAddress } from '../../boot/join/joiner.ts';
 import { selfIn } from '../../boot/join/report-on.ts';
 import { FatalMemberError } from '../../state/member-error.ts';
-import { aloneText, type Whereabouts, yieldingText } from './origin-messages.ts';
+import { aloneText, othersFilesText, type Whereabouts, yieldingText } from './origin-messages.ts';
 import { type Standing, yieldsTo } from './origin-rule.ts';
 import { type FoundRival, isAlone, OriginSurvey, type OriginSurveyOptions, type Survey } from './origin-survey.ts';
 
@@ -58,7 +59,14 @@ export class OriginCheck {
     const { yielded } = databaseNotes.notes;
     if (isForced) return yielded === undefined ? undefined : databaseNotes.note({ yielded: undefined });
     if (yielded !== undefined) throw new FatalMemberError(yielded);
-    if (!state.membership.get(member.id) || !isAlone(member)) return;
+    const self = state.membership.get(member.id);
+    const namesake = state.membership.list().find(({ name }) => name === settings.name);
+    const isHere = ({ peerUrls }: ClusterMember) => peerUrls.some((url) => settings.peerUrls.includes(url));
+    // Two machines would vote and acknowledge under one id.
+    if (self && namesake && self.name !== namesake.name && isHere(namesake) && !isHere(self)) {
+      throw new FatalMemberError(othersFilesText(self, gate.isFresh && gate.origin.kind === 'restored', settings));
+    }
+    if (!self || !isAlone(member)) return;
     // A leader has reached it before it elected itself. Alone, it would wait for nobody.
     if (databaseNotes.log.name === 'outdated') throw new FatalMemberError(yieldingText('old-copy', member, settings));
     if (!gate.isFresh || gate.origin.kind !== 'restored') return;

@@ -1,6 +1,7 @@
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { shellCommand } from '@quorate/ports/internal';
 import { hexId } from '@quorate/protocol';
+import type { ClusterMember } from '@quorate/snapshot';
 import { dataDiffers, describeOrigin } from '../../boot/origin.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Yielding } from './origin-rule.ts';
@@ -43,6 +44,16 @@ export function yieldingText(reason: Yielding, member: Replica, where: Whereabou
 export function aloneText(named: readonly (readonly string[])[], where: Whereabouts): string {
   const found = `${where.dataDirectory} was restored as a cluster of one, but --initial-cluster also names ${named.join(' and ')}`;
   return `${found}, so each would serve apart. ${adviceOf({ key: 'two-clusters/restored-alone', command: restoreCommand(where) })}`;
+}
+
+/** For a member that has the name and the address of one member, and the files of another. */
+export function othersFilesText(owner: ClusterMember, isRestored: boolean, where: Whereabouts): string {
+  const { name, dataDirectory: directory } = where;
+  const found = `${directory} has the files of ${owner.name || hexId(owner.id)}, but this member has the name and the peer URL of ${name}`;
+  const advice = isRestored
+    ? adviceOf({ key: 'two-clusters/restored-for-other', command: restoreCommand(where) })
+    : adviceOf({ key: 'two-clusters/others-files', name, directory });
+  return `${found}. ${advice}`;
 }
 
 /** The flags with which a restore takes the place of the member's files. */

@@ -1,7 +1,7 @@
 import { revisionOfFingerprint } from '@quorate/snapshot/internal';
 import type { ClusterView, JoinPeers, PeerAddress } from '../../boot/join/joiner.ts';
 import { selfIn } from '../../boot/join/report-on.ts';
-import { dataDiffers, decodeOrigin, originsDiffer, type ShownOrigin } from '../../boot/origin.ts';
+import { dataDiffers, decodeOrigin, type ShownOrigin } from '../../boot/origin.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { hasRun } from '../../state/cluster/successor.ts';
 import type { Rival } from './origin-rule.ts';
@@ -50,10 +50,13 @@ export class OriginSurvey {
   readonly #options: OriginSurveyOptions;
   /** The member forgets it once it has elected itself. */
   readonly files: 'own' | 'retouched' | 'copied';
+  /** Whether it had published itself before this start. Otherwise nobody can have seen it run. */
+  readonly #hadRun: boolean;
 
   constructor(options: OriginSurveyOptions) {
-    const { databaseNotes, isRetouched } = options.member;
+    const { id, state, databaseNotes, isRetouched } = options.member;
     this.#options = options;
+    this.#hadRun = state.membership.list().some((each) => each.id === id && hasRun(each));
     this.files = databaseNotes.log.doubt ? 'copied' : isRetouched ? 'retouched' : 'own';
   }
 
@@ -82,11 +85,11 @@ export class OriginSurvey {
 
   #isOther({ view, shown }: Response): boolean {
     const { id, clusterId, gate } = this.#options.member;
-    if (view.clusterId !== clusterId || originsDiffer(gate.origin, shown)) return true;
+    if (view.clusterId !== clusterId || gate.differsFrom(shown)) return true;
     if (gate.origin.id || gate.isFresh || shown.status !== 'serving') return false;
     // This member is from before origins had ids. A later cluster has removed it, or has never seen it run.
     const self = view.members.find((each) => each.id === id);
-    return shown.kind === 'forced' ? !self : shown.kind === 'restored' && !!self && !hasRun(self);
+    return shown.kind === 'forced' ? !self : shown.kind === 'restored' && this.#hadRun && !!self && !hasRun(self);
   }
 
   /** Decides about a member whose origin leaves it open. Resolves with true if it belongs to another cluster. */

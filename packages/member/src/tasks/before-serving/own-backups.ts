@@ -49,5 +49,11 @@ export async function requireNoOwnBackups({ member, settings, backups, clock, lo
   const checked = check();
   const error = await Promise.race([checked, pause(clock, listingMsMax)]);
   if (error) throw error;
-  void checked.then((late) => late && member.lifecycle.fail(late));
+  void checked.then(async (late) => {
+    if (!late) return;
+    // By now it has elected itself, so the next start would not look again.
+    const yielded = `${late.message} To begin empty, also move ${settings.dataDirectory}/member aside.`;
+    await member.databaseNotes.note({ yielded }).catch(() => {});
+    member.lifecycle.fail(new FatalMemberError(yielded));
+  });
 }

@@ -1,0 +1,59 @@
+import type { SimulatedDisk } from '@quorate/simulated-ports';
+import { expect, it } from 'vitest';
+import { type Name, names, Site } from './site.ts';
+
+async function serve(site: Site, ...started: readonly Name[]): Promise<void> {
+  for (const name of started) site.start(name, 'same');
+  await site.clock.advance(5000);
+}
+
+/** Three members that were restored and have not run, and the disks from before. */
+async function restored() {
+  const site = new Site(1);
+  await serve(site, ...names);
+  for (let write = 0; write < 10; write++) await site.put('m1', 'old');
+  await site.stop(...names);
+  const [old, snapshot] = [new Map(site.disks), site.databaseOf('m1')];
+  for (const name of names) await site.restore(name, snapshot, 'same', 'quoratectl');
+  return { site, old };
+}
+
+it('a member that is stopped while it first catches up with a restored cluster starts again', async () => {
+  const { site } = await restored();
+  await serve(site, 'm1', 'm2');
+  for (let write = 0; write < 10; write++) await site.put('m1', 'new');
+  // Their logs then begin after the entry that gives the cluster its id.
+  await site.stop('m1', 'm2');
+  site.stalled.add('m3');
+  await serve(site, 'm1', 'm2');
+  await serve(site, 'm3');
+  await site.stop('m3');
+  site.stalled.clear();
+  await serve(site, 'm3');
+  expect([...site.errors]).toEqual([]);
+  expect(site.keysAt('m3')).toEqual(['new', 'old']);
+});
+
+it('files from before origins do not undo a restore, although their member has served in the new cluster', async () => {
+  const { site, old } = await restored();
+  await serve(site, ...names);
+  await site.put('m1', 'new');
+  await site.stop('m3');
+  const disk = old.get('m3') as SimulatedDisk;
+  await disk.remove('/data/member/recovery');
+  site.disks.set('m3', disk);
+  await serve(site, 'm3');
+  expect([...site.errors]).toEqual([['m3', expect.stringContaining('another cluster has this place')]]);
+  expect(await site.put('m2', 'later')).toBe(true);
+  expect(site.keysAt('m2')).toEqual(['later', 'new', 'old']);
+});
+
+it("a member refuses another one's files, with which two machines would vote under one id", async () => {
+  const { site } = await restored();
+  site.disks.set('m2', site.disks.get('m1')?.copy() as SimulatedDisk);
+  await serve(site, ...names);
+  expect([...site.errors]).toEqual([
+    ['m2', expect.stringMatching(/has the files of m1, .*snapshot restore FILE --member m2 --data-dir .data/)],
+  ]);
+  expect(await site.put('m1', 'new')).toBe(true);
+});
