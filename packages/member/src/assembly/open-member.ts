@@ -1,4 +1,4 @@
-import { shellWord } from '@quorate/ports/internal';
+import { shellCommand, shellWord } from '@quorate/ports/internal';
 import { patientHashMs, unlessAborted } from '@quorate/protocol/internal';
 import { limits, type Sharing } from '@quorate/sharing';
 import { dataLayout } from '../boot/data-layout.ts';
@@ -11,6 +11,7 @@ import type { MemberOptions } from '../replica/member-options.ts';
 import type { PeerTransport } from '../replica/peers/peer-transport.ts';
 import type { Damage } from '../state/database-damage.ts';
 import { MemberMeasures } from '../state/member-measures.ts';
+import { placeFlags } from '../tasks/before-serving/origin-messages.ts';
 import { hashMsMax } from '../tasks/comparison/comparison.ts';
 import type { Machine, Network } from './machine.ts';
 import { Member } from './member.ts';
@@ -139,7 +140,9 @@ function repairOptions({ settings, machine, network: { peers }, cause }: Start):
     keepsOutvoted: !settings.autoReplace,
     ...(repairsMax === undefined ? {} : { repairsMax }),
     knownPeerUrls: urlsOf(name, initialCluster).otherUrls.filter((urls) => !urls.some((url) => peerUrls.includes(url))),
-    restoreCommand: backup && `quoratectl backup restore --from ${shellWord(backup.to)}${key} --data-dir NEW`,
+    restoreCommand:
+      backup &&
+      `quoratectl backup restore --from ${shellWord(backup.to)}${key} ${shellCommand(...placeFlags(settings))}`,
     freeBytes: () => machine.freeBytes(dataLayout(settings.dataDirectory).snapDirectory),
     isMounted: () => machine.mounts.isMounted(settings.dataDirectory),
     fetchDatabase: (...request) => peers.fetchDatabase(...request),

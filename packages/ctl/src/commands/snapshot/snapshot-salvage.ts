@@ -26,7 +26,7 @@ export async function snapshotSalvage(context: CommandContext): Promise<void> {
   throw new CtlError(
     exitCode.invalidInput,
     `${output} was written, but lacks data`,
-    'Restore it with --bump-revision and --mark-compacted, so that clients do not rely on what they have cached.',
+    'Restore it with quoratectl, which raises the revision, so that clients do not rely on what they have cached.',
   );
 }
 
