@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { inRepository } from './programs/repository.ts';
@@ -115,4 +115,30 @@ it('beside etcd, a restore without a jump is refused, and the flag that the erro
   await serve([etcd, ours], members);
   await put(ours, 'after');
   await expectSameKeys([etcd, ours]);
+});
+
+it('a forced start from a survivor that was behind tells a watcher, and etcd starts on it and joins it', async () => {
+  await using stack = new AsyncDisposableStack();
+  const source = stack.use(await MemberProcess.prepare({ name: 'm1', kind: 'etcd' }));
+  const [, m2, m3] = await three(stack, 'etcd');
+  const members = [source, m2, m3];
+  // etcd founds it, so that it can go back to etcd.
+  await serve(members, members);
+  await put(m2, 'kept');
+  await m2.stop('SIGKILL');
+  const lost = await vi.waitFor(() => put(source, 'lost'), { timeout: 30_000 });
+  await Promise.all([source, m3].map((member) => member.stop('SIGKILL')));
+  m2.restart('quorate', ['--force-new-cluster']);
+  await m2.ready();
+  const revision = await put(m2, 'forced');
+  expect(revision).toBeGreaterThan(clockedMin);
+  const { stderr } = await ask(m2).run(['watch', 'a', `--rev=${lost + 1}`]);
+  expect(stderr).toContain('required revision has been compacted');
+  await m3.wipe();
+  await m2.bounce('SIGKILL', 'etcd');
+  await ask(m2).output(['member', 'add', m3.name, `--peer-urls=${m3.peerUrl}`]);
+  m3.start([m2, m3], 'existing');
+  await m3.ready();
+  expect(await put(m3, 'joined')).toBe(revision + 1);
+  await expectSameKeys([m2, m3]);
 });

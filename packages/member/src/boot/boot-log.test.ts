@@ -52,7 +52,7 @@ it('a copy of the only member, taken while it ran, says what to type and starts 
   const { disk } = only;
   const files = disk.paths().filter((path) => /(\.wal|\/db)$/.test(path));
   const copies = files.map((path) => [path, disk.contents(path)?.slice() as Uint8Array] as const);
-  await only.put('later', 'v'.repeat(5000));
+  const lost = await only.put('later', 'v'.repeat(5000));
   await cluster.clock.advance(1000);
   await only.stop();
   for (const [path, bytes] of copies) disk.place(path, bytes);
@@ -62,6 +62,7 @@ it('a copy of the only member, taken while it ran, says what to type and starts 
     await only.start();
     await cluster.clock.runUntil(() => only.member.leadership.isLeader, 5_000);
     expect([await only.get('copied'), await only.get('later')]).toEqual(['v', undefined]);
+    expect(only.member.state.store.compactRevision).toBeGreaterThan(lost);
     await only.stop();
   }
 });

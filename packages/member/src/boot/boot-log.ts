@@ -42,6 +42,8 @@ export interface BootedLog {
   readonly repaired: WalRepair | undefined;
   /** Whether a program may have overwritten the files with a copy. */
   readonly isRetouched?: boolean;
+  /** Whether it is known to lack its last writes. */
+  readonly isShort?: boolean;
 }
 
 /** Creates the log of a new member. */
@@ -120,6 +122,7 @@ export async function openLog(options: BootOptions, { layout, recovery }: Member
     clusterId,
     fingerprint,
     beganEmpty,
+    isShort: shortfall !== undefined,
     snapshots: records,
     snapshot: { index, term, confState },
   };

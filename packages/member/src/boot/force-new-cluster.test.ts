@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { isRaise } from '../state/entry/request-envelope.ts';
 import { memberOf, TestCluster } from '../testdata/test-cluster.ts';
 
 it('the last member of a lost cluster keeps writes that the others acknowledged before it knew that they were committed', async () => {
@@ -20,6 +21,52 @@ it('the last member of a lost cluster keeps writes that the others acknowledged 
   left.crash();
   await left.start();
   expect(await left.get('after')).toBe('v');
+});
+
+it('a survivor that was behind gives out no revision again, and no other member ever gets the entry for that', async () => {
+  const options = { forceNewCluster: false, strictReconfigCheck: false };
+  const cluster = await TestCluster.started(3, options);
+  const { leader } = cluster;
+  const [left] = cluster.followers;
+  if (!left) throw new Error('no follower');
+  await leader.put('kept', 'v');
+  await cluster.clock.advance(1000);
+  left.crash();
+  const lost = await leader.put('lost', 'v');
+  for (const member of cluster.running) member.crash();
+  options.forceNewCluster = true;
+  await left.start();
+  options.forceNewCluster = false;
+  await cluster.clock.runUntil(() => left.isPublished, 5_000);
+  const { revision, compactRevision } = left.member.state.store;
+  expect(compactRevision).toBeGreaterThan(lost);
+  left.crash();
+  await left.start();
+  // etcd and earlier releases would stop at it, as this member or as one that is added.
+  const { lastIndex } = left.member.raftStatus();
+  const entries = Array.from({ length: lastIndex }, (_, at) => left.member.requestAt(at + 1));
+  expect(entries.filter((data) => data && isRaise(data))).toEqual([]);
+  await cluster.clock.runUntil(() => left.isPublished, 5_000);
+  expect([await left.get('kept'), await left.put('after', 'v')]).toEqual(['v', revision + 1]);
+  await cluster.finish(left.member.membershipRequests.add({ ...memberOf(9n), isLearner: true }));
+  const added = cluster.addJoining(9n);
+  await added.start();
+  await cluster.clock.runUntil(() => added.isPublished, 10_000);
+  expect(added.member.state.store.revision).toBe(revision + 1);
+});
+
+it.each([false, true])('the only member that has run keeps its history (another was added: %s)', async (hasAdded) => {
+  const options = { forceNewCluster: false };
+  const cluster = await TestCluster.started(1, options);
+  const { leader } = cluster;
+  const revision = await leader.put('k', 'v');
+  if (hasAdded) await cluster.finish(leader.member.membershipRequests.add({ ...memberOf(9n), name: '' }));
+  leader.crash();
+  options.forceNewCluster = true;
+  await leader.start();
+  await cluster.clock.runUntil(() => leader.isPublished, 5_000);
+  expect(await leader.put('k', 'v')).toBe(revision + 1);
+  expect(leader.member.state.store.compactRevision).toBeLessThan(1);
 });
 
 it('a member whose keys differed serves them again only when an operator makes it the cluster', async () => {

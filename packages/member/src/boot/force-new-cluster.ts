@@ -1,8 +1,19 @@
+import { nobody } from '@quorate/auth';
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { shellWord } from '@quorate/ports/internal';
-import { ConfChange, ConfChangeType, Entry, EntryType, type HardState, hexId } from '@quorate/protocol';
-import { encodeConfigChangeContext } from '@quorate/snapshot';
+import {
+  ConfChange,
+  ConfChangeType,
+  Entry,
+  EntryType,
+  type HardState,
+  hexId,
+  RevisionRaiseRequest,
+} from '@quorate/protocol';
+import { revisionAfterRestore } from '@quorate/protocol/internal';
+import { encodeConfigChangeContext, isStarted } from '@quorate/snapshot';
 import { Membership, membershipChangeOf } from '../state/cluster/membership.ts';
+import { wrapRequest } from '../state/entry/request-envelope.ts';
 import { FatalMemberError, MemberError } from '../state/member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { BootedLog, MemberFiles } from './boot-log.ts';
@@ -16,8 +27,9 @@ const quorumTimeoutMs = 2000;
 /**
  * Makes this member the only one of its cluster (`--force-new-cluster`): commits its whole log, and entries that make
  * it a voter and remove all other members. Use it for disaster recovery only, because entries that this member does not
- * have are lost. Rejects with a FatalMemberError, before it writes anything, if the log does not list it as a member,
- * or if the others still have a quorum.
+ * have are lost. If there may be any, it raises the revision as a restore does, since clients may have seen theirs.
+ * Rejects with a FatalMemberError, before it writes anything, if the log does not list it as a member, or if the others
+ * still have a quorum.
  *
  * etcd drops the entries that the member does not know to be committed. The lost members may have acknowledged them,
  * though, because a follower learns of a commit only with the next message.
@@ -34,14 +46,11 @@ export async function forceNewCluster(
   const formerPeers = formerPeersOf(log.memberId, membership, options);
   await requireNoQuorum(formerPeers, options);
   const { term } = log.hardState;
-  const added = changes.map((change, position) =>
-    Entry.create({
-      type: EntryType.EntryConfChange,
-      term,
-      index: lastIndex + 1 + position,
-      data: ConfChange.encode(change),
-    }),
-  );
+  // The raise comes first, so that no crash leaves the member alone without it.
+  const added = [
+    ...(mayLackWrites(files, state.membership, membership) ? [raiseAfter(log, state, options)] : []),
+    ...changes.map((change) => ({ type: EntryType.EntryConfChange, data: ConfChange.encode(change) })),
+  ].map((entry, position) => Entry.create({ ...entry, term, index: lastIndex + 1 + position }));
   const hardState = { ...log.hardState, commit: lastIndex + added.length };
   await log.wal.append(hardState, added);
   // After a crash before this, the flag has not been noted either, and the next start forces again.
@@ -50,6 +59,25 @@ export async function forceNewCluster(
   const removed = membership.list().length - 1;
   options.logger.warn('forced a new cluster of this member alone', { removed, commit: lastIndex });
   return { hardState, entries: [...log.entries, ...added], formerPeers };
+}
+
+/**
+ * False only for a member on its own files that was alone, or beside one that never started. Even the other one of two
+ * may have gone on, after a forced start of its own.
+ */
+function mayLackWrites({ log, recovery }: MemberFiles, ...memberships: readonly Membership[]): boolean {
+  if (log.isRetouched || log.isShort || recovery.log.doubt || recovery.notes.yielded !== undefined) return true;
+  return memberships.some((membership) => {
+    const others = membership.list().filter(({ id }) => id !== log.memberId);
+    return others.length > 1 || others.some(isStarted);
+  });
+}
+
+function raiseAfter({ entries }: BootedLog, { store }: MemberState, { clock }: BootOptions) {
+  // Some entries are not applied yet, and each may take a revision.
+  const revision = revisionAfterRestore(store.revision + entries.length, clock.wallMs());
+  const raw = RevisionRaiseRequest.encode({ revision, forced: true });
+  return { type: EntryType.EntryNormal, data: wrapRequest('revisionRaise', raw, 0, 0, nobody) };
 }
 
 /** None for a clone: one that advertises other peer URLs takes nobody's place, and leaves the original alone. */

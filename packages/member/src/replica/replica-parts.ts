@@ -225,6 +225,7 @@ function snapshotParts(
     lifecycle,
     leadership,
     support,
+    node,
     snapshots,
     proposeAsLeader: (...request) => writes.proposeAsLeader(loop.term, 'revisionRaise', ...request),
   });

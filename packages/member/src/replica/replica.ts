@@ -155,6 +155,7 @@ export abstract class Replica {
       () => abstention.endPatience(),
       () => {},
     );
+    if (!isStopped()) await raise.cover();
     return true;
   }
 

@@ -6,7 +6,7 @@ import { cursor } from '../wire/cursor.ts';
 import { describeField } from '../wire/describe.ts';
 import { checkFull, checkPart, checkRoom, located, skipUnknown } from '../wire/message.ts';
 import { readInt64, readUint64, readUint64Bigint } from '../wire/read-integer.ts';
-import { readLength, readTag } from '../wire/read-varint.ts';
+import { readBool, readLength, readTag } from '../wire/read-varint.ts';
 import { readString, utf8Size, writeString } from '../wire/text.ts';
 import { varintSize, varintSizeBigint, writeVarint, writeVarintBigint } from '../wire/write-varint.ts';
 import { V2Request, readV2Request, sizeV2Request, writeV2Request } from './etcdserver.ts';
@@ -684,13 +684,15 @@ export const InternalRaftRequest: MessageCodec<InternalRaftRequest> = {
   },
 };
 
-/** The last step of a restore: moves the store to this revision, and marks the history compacted there. */
+/** The last step of a restore or a forced start: moves the store to this revision, and marks the history compacted there. */
 export interface RevisionRaiseRequest {
   revision: number;
+  /** Written by a forced start, while no client is served. It then applies although members have run. */
+  forced?: boolean;
 }
 
 export function readRevisionRaiseRequest(bytes: Uint8Array, start: number, end: number, before?: RevisionRaiseRequest | undefined): RevisionRaiseRequest {
-  const message: RevisionRaiseRequest = before ?? { revision: 0 };
+  const message: RevisionRaiseRequest = before ?? { revision: 0, forced: false };
   let position = start;
   let tag = 0;
   try {
@@ -705,6 +707,10 @@ export function readRevisionRaiseRequest(bytes: Uint8Array, start: number, end: 
       switch (tag) {
         case 8:
           message.revision = readInt64(bytes, position, end);
+          position = cursor.position;
+          break;
+        case 16:
+          message.forced = readBool(bytes, position, end);
           position = cursor.position;
           break;
         default:
@@ -722,6 +728,9 @@ export function sizeRevisionRaiseRequest(message: RevisionRaiseRequest): number 
   if (message.revision !== 0) {
     size += 1 + varintSize(message.revision);
   }
+  if ((message.forced ?? false)) {
+    size += 2;
+  }
   return size;
 }
 
@@ -729,6 +738,9 @@ export function writeRevisionRaiseRequest(message: RevisionRaiseRequest, out: Ui
   let at = offset;
   if (message.revision !== 0) {
     out[at++] = 8; at = writeVarint(out, at, message.revision);
+  }
+  if ((message.forced ?? false)) {
+    out[at++] = 16; out[at++] = (message.forced ?? false) ? 1 : 0;
   }
   return at;
 }
@@ -740,10 +752,11 @@ export const RevisionRaiseRequest: MessageCodec<RevisionRaiseRequest> = {
   get fields() {
     fieldsOfRevisionRaiseRequest ??= [
     describeField(1, 'revision', 'revision', 'revision', 'int64', { integer: 'counter' }),
+    describeField(2, 'forced', 'forced', 'forced', 'bool'),
     ];
     return fieldsOfRevisionRaiseRequest;
   },
-  create: (init = {}) => ({ revision: init.revision ?? 0 }),
+  create: (init = {}) => ({ revision: init.revision ?? 0, forced: init.forced ?? false }),
   decode(bytes, start = 0, end = bytes.length) {
     checkPart(bytes, start, end);
     return readRevisionRaiseRequest(bytes, start, end);

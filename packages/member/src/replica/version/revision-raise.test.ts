@@ -78,6 +78,19 @@ it('each member has the revision of the clock when it is published, and a late o
   expect(lines).not.toContain('applied snapshot');
 });
 
+it('a member that serves no longer has the entry in the part of its log that etcd would read', async () => {
+  const { a, b, c, start } = await restored();
+  await start([a, b, c]);
+  for (const member of [a, b, c]) member.crash();
+  for (const each of [a, b, c]) {
+    await each.start();
+    const { member } = each;
+    const entries = Array.from({ length: member.raftStatus().lastIndex }, (_, at) => member.requestAt(at + 1));
+    expect(entries.filter((data) => data && isRaise(data))).toEqual([]);
+    each.crash();
+  }
+});
+
 it('the entry has no effect once a member is published', async () => {
   const cluster = await TestCluster.started(3);
   expect(await cluster.finish(raise(cluster.leader, 1e12))).toEqual({ revision: 1 });

@@ -9,6 +9,7 @@ import {
   RevisionRaiseRequest,
 } from '@quorate/protocol';
 import { clockedRevisionMin, revisionAfterRestore, revisionJump } from '@quorate/protocol/internal';
+import type { RawNode } from '@quorate/raft';
 import { awaitsRaise, revisionOfFingerprint } from '@quorate/snapshot/internal';
 import type { BootedMember } from '../../boot/open-state.ts';
 import { hasRun } from '../../state/cluster/successor.ts';
@@ -28,7 +29,8 @@ export interface RevisionRaiseOptions extends Pick<MemberOptions, 'clock' | 'log
   readonly lifecycle: Lifecycle;
   readonly leadership: Leadership;
   readonly support: EntrySupport;
-  readonly snapshots: Pick<LogSnapshots, 'dropThrough'>;
+  readonly node: Pick<RawNode, 'entryAt'>;
+  readonly snapshots: Pick<LogSnapshots, 'dropThrough' | 'force' | 'snapshotIndex'>;
   readonly proposeAsLeader: (request: RevisionRaiseRequest, raw: Uint8Array) => Promise<unknown>;
 }
 
@@ -70,6 +72,20 @@ export class RevisionRaise {
       await proposeAsLeader(request, RevisionRaiseRequest.encode(request));
     }
     if (state.store.compactRevision <= restored) this.#doWithout(restored);
+  }
+
+  /**
+   * Call it before the member serves. It puts the entry behind a snapshot, where etcd and earlier releases do not read
+   * it when they start on these files. The only member also drops it, so no member that is added after a forced start
+   * gets it.
+   */
+  async cover(): Promise<void> {
+    const { booted, node, snapshots } = this.#options;
+    if (!this.#isExpected && booted.recovery.notes.origin?.kind !== 'forced') return;
+    for (let index = snapshots.snapshotIndex + 1; index <= booted.state.consistentIndex.index; index++) {
+      const entry = node.entryAt(index);
+      if (entry?.type === EntryType.EntryNormal && isRaise(entry.data)) return void (await snapshots.force());
+    }
   }
 
   #doWithout(restored: number): void {

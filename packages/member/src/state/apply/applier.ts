@@ -1,5 +1,12 @@
 import { type Logger, mark } from '@quorate/ports';
-import { AlarmAction, type AlarmMember, type AlarmRequest, AlarmType, type LeaseGrantRequest } from '@quorate/protocol';
+import {
+  AlarmAction,
+  type AlarmMember,
+  type AlarmRequest,
+  AlarmType,
+  type LeaseGrantRequest,
+  type RevisionRaiseRequest,
+} from '@quorate/protocol';
 import { hasRun } from '../cluster/successor.ts';
 import type { AppliedResults } from '../entry/applied-results.ts';
 import type { LoggedRequest, RequestKind } from '../entry/request-envelope.ts';
@@ -107,7 +114,7 @@ export class Applier {
         });
         return { revision: store.revision };
       case 'revisionRaise':
-        this.#raise(logged.request.revision);
+        this.#raise(logged.request);
         return { revision: store.revision };
       default:
         return { ...auth.apply(logged, index), revision: store.revision };
@@ -123,12 +130,13 @@ export class Applier {
   }
 
   /** A member that has published itself may have clients, whose history must not vanish under them. */
-  #raise(revision: number): void {
+  #raise({ revision, forced }: RevisionRaiseRequest): void {
     const { state, logger } = this.#targets;
     const from = state.store.revision;
-    if (revision <= from || state.membership.list().some(hasRun)) return;
+    if (revision <= from || (!forced && state.membership.list().some(hasRun))) return;
     state.store.raise(revision);
-    logger.info('raised the revision after a restore, and marked the history compacted', { from, to: revision });
+    const cause = forced ? 'a forced start' : 'a restore';
+    logger.info(`raised the revision after ${cause}, and marked the history compacted`, { from, to: revision });
   }
 
   #grant({ id, ttl }: LeaseGrantRequest): AppliedResults['leaseGrant'] {
