@@ -95,7 +95,7 @@ export async function checkOrigins(tried: OriginCase, number: number): Promise<v
         throw fail('a member serves its own data', `${machine.name} has ${earlier}`);
       const isPreceded = tried.timing === 'apart' && tried.steps[0] !== 'empty';
       if (earlier === '' && isPreceded) throw fail('data never yields to emptiness', `${machine.name} is empty`);
-      if (machine.step.endsWith('quoratectl') && site.revisionAt(machine.name) <= past.revision) {
+      if (/quoratectl|forced/.test(machine.step) && site.revisionAt(machine.name) <= past.revision) {
         throw fail('no revision is given out twice', `${machine.name} is at ${site.revisionAt(machine.name)}`);
       }
     }

@@ -19,7 +19,8 @@ const electionMs = 500;
 
 /** Three machines, and what an operator can do with them. */
 export class Site {
-  readonly clock = new VirtualClock();
+  /** The default time is so early that a restore takes the clock for one that has not been set. */
+  readonly clock = new VirtualClock({ wallStartMs: Date.UTC(2027, 0, 1) });
   readonly disks = new Map(names.map((name) => [name, new SimulatedDisk()]));
   /** Why each member has last exited. */
   readonly errors = new Map<Name, string>();
