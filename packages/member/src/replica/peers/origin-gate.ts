@@ -18,6 +18,9 @@ import { originOf } from '../../boot/settle-origin.ts';
 import { hasRun, isMarkedForPromotion } from '../../state/cluster/successor.ts';
 import type { PeerGate } from './peer-transport.ts';
 
+/** Of how many unknown senders the origin is remembered: more than a cluster has members. */
+const shownMax = 64;
+
 const unasked = 'this member has not yet asked the sender whether they are of the same origin';
 
 /**
@@ -78,7 +81,8 @@ export class OriginGate implements PeerGate {
     const [own, theirs] = [this.origin, decodeOrigin(texts)];
     if (this.differsFrom(theirs)) return mismatch(own, theirs);
     if (id === undefined) return undefined;
-    if (this.#booted.state.membership.get(id)) this.#shownBy.set(id, theirs);
+    // A member that was added knows no others yet when its leader connects.
+    if (this.#booted.state.membership.get(id) || this.#shownBy.size < shownMax) this.#shownBy.set(id, theirs);
     if (own.id && theirs.id) return undefined;
     if (this.#isLeftBehind(id, theirs)) return mismatch(own, theirs);
     if (this.foundingRefusal && theirs.status === 'new' && !own.id) return this.foundingRefusal;

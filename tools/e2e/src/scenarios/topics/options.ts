@@ -258,7 +258,7 @@ export const options: readonly Scenario[] = [
       await writes([first, other]);
       await kill(first, other);
       // It has lost its disk, and what shows that it had one.
-      world.shell(`rm -rf ${first.dataDir} ${first.folder}/.data.quorate`);
+      world.shell(`rm -rf ${first.dataDir} ${first.folder}/.data.quorate ${world.folder}/backups/*`);
       first.restart();
       await writes([first], 'kept');
       await first.stop();
