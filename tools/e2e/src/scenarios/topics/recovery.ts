@@ -107,6 +107,9 @@ function oldCopy(when: string, prepare: typeof restoreAlone, putBack = replace):
         );
         return isAcknowledged || !first.isRunning;
       });
+      // With --auto-replace it is replaced instead if the leader reaches it first. The write is then the cluster's.
+      const isReplaced = first.log.raw.some((line) => line.includes('set the damaged files aside'));
+      if (first.isRunning && isReplaced) return holds(others, ['astray']);
       assert.equal(first.isRunning, false, 'it has acknowledged a write');
       await writes(others);
       // A restore that has served nobody may start once the others are stopped.
