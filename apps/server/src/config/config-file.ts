@@ -68,7 +68,7 @@ class FileReader {
       } else if (meaning.is === 'misspelt-access-rule' && isSet(value)) {
         throw new ConfigError(
           'invalid',
-          `unknown key ${path} in the configuration file; without it, anybody might be able to connect. Write ${meaning.meant}`,
+          `unknown key ${path} in the configuration file; without it, the member would be less protected than you asked. Write ${meaning.meant}`,
         );
       } else if (meaning.is !== 'ignored' && !this.#anchored.has(value)) {
         this.notices.push({

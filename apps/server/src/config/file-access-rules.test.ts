@@ -44,6 +44,10 @@ describe('access rules in a configuration file', () => {
     ['peer_transport_security: {client-cert-auth: true}', 'peer-transport-security'],
     ['client-cert-auth: true', 'client-transport-security.client-cert-auth'],
     ['peer-cert-allowed-cn: a', 'peer-transport-security.allowed-cn'],
+    ['cert-file: a.pem', 'client-transport-security.cert-file'],
+    ['backup_to: /backups', 'backup-to'],
+    ['backup-keyfile: key', 'backup-key-file'],
+    ['client-clr-file: crl', 'client-crl-file'],
   ])('%j stops the start, and the message names the right key', async (text, key) => {
     expect(await read(text)).toMatchObject({ action: 'refuse', reason: expect.stringMatching(`Write ${key}$`) });
   });

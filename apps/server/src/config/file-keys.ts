@@ -1,7 +1,7 @@
-import { accessFlags } from './access-flags.ts';
+import { protectingFlags } from './access-flags.ts';
 import { type FlagName, isFlagName } from './flags.ts';
 import { type FormerFlag, formerFlags } from './former-flags.ts';
-import { closestName } from './similar-name.ts';
+import { closestName, similarFlag } from './similar-name.ts';
 
 type Section = Readonly<Record<string, FlagName>>;
 
@@ -91,10 +91,12 @@ export function fileKey(section: string, typed: string): FileKey {
     return flag === undefined ? unknownIn(section, keys, key) : { is: 'flag', flag };
   }
   const meant = pathsOfFlags.get(key);
-  if (meant !== undefined) return { is: accessFlags.has(key) ? 'misspelt-access-rule' : 'unknown', meant };
+  if (meant !== undefined) return { is: protectingFlags.has(key) ? 'misspelt-access-rule' : 'unknown', meant };
   if (isFlagName(key) && !notInFile.has(key)) return { is: 'flag', flag: key };
   const former = formerFlags.get(key);
   if (former !== undefined) return { is: 'former', former };
+  const flag = similarFlag(key);
+  if (flag && protectingFlags.has(flag)) return { is: 'misspelt-access-rule', meant: pathOfFlag(flag) };
   const similar = closestName(key, transportSections);
   return similar.likeness > 0.8
     ? { is: 'misspelt-access-rule', meant: similar.name }

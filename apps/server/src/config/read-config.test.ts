@@ -764,10 +764,10 @@ tls-max-version: 'TLS1.3'
   it('warns about unknown keys, also in sections', async () => {
     const warnings = await plan(
       ['--config-file=c.yml'],
-      file('foo: 1\npeer-transport-security: {bar: 1}\ncert-file: x'),
+      file('foo: 1\npeer-transport-security: {bar: 1}\nkey-file: x'),
     );
     if (warnings.action !== 'serve') throw new Error('not served');
     const keys = warnings.notices.filter((notice) => notice.message.startsWith('unrecognized key'));
-    expect(keys.map((notice) => notice.fields?.key)).toEqual(['foo', 'peer-transport-security.bar', 'cert-file']);
+    expect(keys.map((notice) => notice.fields?.key)).toEqual(['foo', 'peer-transport-security.bar', 'key-file']);
   });
 });

@@ -1,17 +1,10 @@
-import { accessFlags } from './access-flags.ts';
+import { protectingFlags } from './access-flags.ts';
 import type { CommandLine } from './command-line.ts';
 import { ConfigError } from './config-error.ts';
 import { type Environment, environmentName, unquoted } from './environment.ts';
 import { type EtcdUrl, isReachable, isSecure, urlTexts } from './etcd-url.ts';
 import { type FlagName, type FlagValues, flagDefinition, flagNames } from './flags.ts';
 import type { ServerConfig, TransportSecurity } from './server-config.ts';
-
-/** Without these, a member would serve as usual, and nobody would notice what is missing. */
-const protectingFlags: ReadonlySet<string> = new Set([
-  ...accessFlags,
-  ...['client-crl-file', 'peer-crl-file', 'cert-file', 'peer-cert-file', 'auto-tls', 'peer-auto-tls'],
-  ...['backup-to', 'backup-key-file', 'audit-log'],
-]);
 
 const isSet = (value: unknown) => (Array.isArray(value) ? value.length > 0 : Boolean(value));
 
