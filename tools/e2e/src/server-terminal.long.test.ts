@@ -159,11 +159,9 @@ it('reports a member of another cluster, and a wrong flag', async () => {
   const stranger = await MemberProcess.single();
   try {
     const flags = ['--data-dir=mixed', `--initial-cluster=first=${urls.at(-1)?.split('=')[1]},m1=${stranger.peerUrl}`];
-    const terminal = new Terminal([quorate, ...urls, ...flags]);
-    await terminal.shows('belongs to another cluster');
-    await terminal.shows('waiting for other members: a cluster of 2 is ready once 2 of them are running');
-    terminal.type(ctrlC);
-    await terminal.status;
+    const { text, status } = await refusal([quorate, ...urls, ...flags]);
+    expect(text).toContain('another cluster has this place');
+    expect(status).toBe(1);
   } finally {
     await stranger[Symbol.asyncDispose]();
   }
