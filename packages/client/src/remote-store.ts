@@ -2,6 +2,7 @@ import type { Cache, CacheOptions } from './cache/cache.ts';
 import { WatchedCache } from './cache/watched-cache.ts';
 import { createElection } from './election/create-election.ts';
 import type { Election } from './election/election.ts';
+import { invalidArgument } from './errors/local-errors.ts';
 import { refuseUnknown } from './known-options.ts';
 import { type BytesLike, toBytes } from './kv/bytes.ts';
 import type { KeySelector } from './kv/key-range.ts';
@@ -59,11 +60,13 @@ export class RemoteStore implements Store {
     return await createSession(this.leases, options);
   }
 
-  mutex(name: BytesLike): Mutex {
+  mutex(name: BytesLike, ...surplus: never[]): Mutex {
+    refuseEarlyOptions('mutex', surplus, 'acquire, tryAcquire or with');
     return createMutex(this, name);
   }
 
-  election(name: BytesLike): Election {
+  election(name: BytesLike, ...surplus: never[]): Election {
+    refuseEarlyOptions('election', surplus, 'campaign');
     return createElection(this, name);
   }
 
@@ -100,4 +103,9 @@ export class RemoteStore implements Store {
   ordered(): Store {
     return new RemoteStore({ ...this.#calls, kv: orderedKv(this.#calls.kv, this.#calls.context.clock) });
   }
+}
+
+/** A lock must not be taken without the session or the TTL that was given for it. A number may be an array's index. */
+function refuseEarlyOptions(what: string, [options]: readonly unknown[], takers: string): void {
+  if (typeof options === 'object') throw invalidArgument(`${what} takes only a name. Pass the options to ${takers}`);
 }

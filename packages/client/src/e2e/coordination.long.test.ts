@@ -70,9 +70,28 @@ describe.each(serversUnderTest())('coordination on %s', (kind) => {
       await expect(block((held) => ('release' in held ? held.release() : held.resign()))).rejects.toMatchObject(
         lostInUse,
       );
-      await block((held) => held.signal);
+      await block(({ signal }) => signal.aborted || once(signal, 'abort'));
       await block((held) => held.revision);
       await block((held) => ('isHeld' in held ? held.isHeld() : held.isLeader()));
+    });
+
+    it('tells of a loss at its release if its signal has not', async () => {
+      const deaf = client.namespace('');
+      deaf.watch = (_, options) => client.watch('nothing', options);
+      const lock = await deaf.mutex(name).acquire();
+      await client.kv.delete(lock.key);
+      expect(lock.signal.aborted).toBe(false);
+      await expect(lock.release()).rejects.toMatchObject(lostInUse);
+    });
+
+    it('rejects the result of work that has released it after a loss', async () => {
+      const deaf = client.namespace('');
+      deaf.watch = (_, options) => client.watch('nothing', options);
+      const work = async (lock: HeldLock) => {
+        await client.kv.txn().if(lock.isHeld()).do(op.delete(lock.key)).commit();
+        await lock.release();
+      };
+      await expect(deaf.mutex(name).with(work)).rejects.toMatchObject(lostInUse);
     });
 
     it('stays held if its release has an unknown option', async () => {

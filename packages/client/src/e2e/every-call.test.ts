@@ -129,6 +129,10 @@ describe('every call', () => {
     }
   });
 
+  it.each(['mutex', 'election'] as const)('%s refuses the options that are meant for taking it', (name) => {
+    expect(() => client[name]('n', { ttlSeconds: 5 } as never)).toThrow(`${name} takes only a name`);
+  });
+
   it.each(Object.keys(calls))('%s ends with its time', async (name) => {
     await expect(calls[name]?.({ timeoutMs: 5 })).rejects.toMatchObject({
       code: expect.stringMatching(/^(unreachable|timeout)$/),

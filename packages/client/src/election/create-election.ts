@@ -49,7 +49,7 @@ function leadership(
       return guarded(revision);
     },
     get signal() {
-      return guarded(signal);
+      return signal();
     },
     isLeader,
     proclaim: async (value, options = {}) => {

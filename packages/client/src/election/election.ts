@@ -22,8 +22,9 @@ export interface ElectedLeader {
 }
 
 /**
- * An election that was won. `await using` resigns at the end of the block. If the office was lost, and the program has
- * used none of `signal`, `isLeader()` and `revision` to guard against that, resigning rejects with `lease-lost`.
+ * An election that was won. `await using` resigns at the end of the block. If the office was lost, resigning rejects
+ * with `lease-lost`, unless `signal` has told the program, or it has used `isLeader()` or `revision` to guard its
+ * writes.
  */
 export interface Leadership extends AsyncDisposable {
   readonly key: Uint8Array;

@@ -28,7 +28,8 @@ export function createMutex(store: Store, lockName: BytesLike): Mutex {
     with: async (work, options = {}) => {
       const place = await hold('with', options);
       try {
-        const result = await work(heldLock(place));
+        // The caller relies on the lock whatever the work guards, also if the work releases it.
+        const result = await work(heldLock({ ...place, guarded: (means) => means }));
         const lost = await place.loss();
         if (lost !== undefined) throw lost;
         return result;
@@ -47,7 +48,7 @@ function heldLock({ place: { key, revision }, signal, guarded, leave, leaveAtEnd
       return guarded(revision);
     },
     get signal() {
-      return guarded(signal);
+      return signal();
     },
     isHeld: () => guarded(compare.createRevision(key, '=', revision)),
     release: leave,

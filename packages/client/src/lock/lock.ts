@@ -9,8 +9,8 @@ export interface LockOptions extends SessionOptions {
 }
 
 /**
- * A lock that is held. `await using` releases it at the end of the block. If it was lost, and the program has used
- * none of `signal`, `isHeld()` and `revision` to guard against that, the release rejects with `lease-lost`.
+ * A lock that is held. `await using` releases it at the end of the block. If it was lost, the release rejects with
+ * `lease-lost`, unless `signal` has told the program, or it has used `isHeld()` or `revision` to guard its writes.
  */
 export interface HeldLock extends AsyncDisposable {
   /** The key that represents this holder in the queue. */

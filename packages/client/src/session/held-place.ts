@@ -34,9 +34,9 @@ export interface HoldOptions extends SessionOptions {
 /** The place at the head of a queue, i.e. a lock that is held or an election that was won. */
 export interface HeldPlace {
   readonly place: QueuePosition;
-  /** Fires when the place is lost, with a `LeaseLostError`, or given up. */
-  readonly signal: AbortSignal;
-  /** Returns its argument, and notes that the holder guards against a loss itself: by signal, comparison or token. */
+  /** Hands out the signal, which fires when the place is lost, with a `LeaseLostError`, or given up. */
+  signal(): AbortSignal;
+  /** Returns its argument, and notes that the holder guards its writes against a loss: by comparison or token. */
   guarded<Means>(means: Means): Means;
   /** Resolves with the error if the place was lost before it was given up. Never rejects. */
   loss(options?: CallOptions): Promise<LeaseLostError | undefined>;
@@ -187,7 +187,7 @@ function held({ store, name, session, ownsSession }: Candidate, key: SessionKey,
     endTurn();
   });
   const givenUp = closedError(text(name), false);
-  let [isGuarded, hasLeft] = [false, false];
+  let [isGuarded, hasSignal, hasLeft] = [false, false, false];
   const loss = async (options: CallOptions = {}) => {
     // A process that was blocked has not heard of the loss yet: ask the clock, and then the cluster.
     KeptLease.isAlive(session.lease);
@@ -206,8 +206,10 @@ function held({ store, name, session, ownsSession }: Candidate, key: SessionKey,
     }
   };
   const leaveBy = async (how: () => Promise<unknown>, options?: CallOptions) => {
-    // A program that has closed the session or the client knows that this has ended the place.
-    const mustTell = !isGuarded && !hasLeft && ending.signal.reason?.code !== 'closed';
+    // The signal of a process that was blocked fires too late. A program that has closed the session or the client
+    // knows that this has ended the place.
+    const isKnown = (hasSignal && ending.signal.aborted) || ending.signal.reason?.code === 'closed';
+    const mustTell = !isGuarded && !isKnown && !hasLeft;
     hasLeft = true;
     const lost = mustTell ? await loss(options) : undefined;
     await how().catch((error: unknown) => Promise.reject(lost ?? error));
@@ -215,7 +217,10 @@ function held({ store, name, session, ownsSession }: Candidate, key: SessionKey,
   };
   return {
     place,
-    signal: ending.signal,
+    signal: () => {
+      hasSignal = true;
+      return ending.signal;
+    },
     guarded: (means) => {
       isGuarded = true;
       return means;
