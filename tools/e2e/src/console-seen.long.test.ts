@@ -9,6 +9,11 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const inDialog = (page: Page, name: string) => page.getByRole('dialog').getByRole('button', { name, exact: true });
 const closed = (page: Page) => page.getByRole('dialog').waitFor({ state: 'detached' });
 const showNewest = 'Show what is there now';
+const rootAccount = [
+  ['user/add', { name: 'root', password: 'r' }],
+  ['user/grant', { user: 'root', role: 'root' }],
+  ['enable', {}],
+] as const;
 
 /** Presses a button whose dialog is out of date. However it is pressed again, it does nothing. */
 async function pressInVain(page: Page, action: Locator): Promise<void> {
@@ -61,12 +66,14 @@ describe.runIf(hasBrowser)('the console writes and says only what is so', () => 
   });
 
   it('a key that is deleted under the editor can be created again', async () => {
-    await put(endpoint, '/gone', 'first');
+    const { ID: lease } = await gateway(endpoint, 'lease/grant', { TTL: 600 });
+    await gateway(endpoint, 'kv/put', { key: base64('/gone'), value: base64('first'), lease });
     await using window = await openConsole(endpoint, 'keys?key=/gone&edit=key');
     const { page } = window;
     await page.getByRole('textbox', { name: 'Value' }).fill('mine');
-    await gateway(endpoint, 'kv/deleterange', { key: base64('/gone') });
+    await gateway(endpoint, 'lease/revoke', { ID: lease });
     await button(page, showNewest).click();
+    await page.getByText('This creates /gone as a permanent key').waitFor();
     await button(page, 'Create').click();
     await closed(page);
     expect(await readValue(endpoint, '/gone')).toBe('mine');
@@ -198,7 +205,13 @@ describe.runIf(hasBrowser)('the console writes and says only what is so', () => 
     await page.getByText('This page comes from m2').waitFor();
 
     await using served = await ConsoleProcess.start([added.endpoint]);
-    await page.goto(`${served.endpoint}/console/`);
+    await page.goto(`${served.endpoint}/console/#/keys?key=/still`);
+    await page.getByRole('region', { name: 'Value' }).getByText('writable').waitFor();
+
+    for (const [path, request] of rootAccount) await gateway(first.endpoint, `auth/${path}`, request);
+    await page.getByLabel('User').fill('root');
+    await page.getByLabel('Password').fill('r');
+    await button(page, 'Log in').click();
     await page.getByText('Start quoratectl console with the --endpoints of voting members.').waitFor();
   });
 

@@ -1,7 +1,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';
 import { authoritiesIn, type TlsConnectOptions } from '@quorate/certificates';
-import { type ClientOptions, type Connection, createConnection, isEtcdError } from '@quorate/client/raw';
+import { type ClientOptions, type Connection, createConnection, isEtcdError, isTransient } from '@quorate/client/raw';
 import type { CommandContext } from '@quorate/ctl';
 import { CtlError, commandFlags, connectionSettings, exitCode, ownName, systemReason } from '@quorate/ctl/extend';
 import {
@@ -16,7 +16,7 @@ import {
 } from '@quorate/grpc-server';
 import { parseAddress } from '../parse-address.ts';
 import { type ClientGateway, clientGateway, tokenOf } from './client-gateway.ts';
-import { MemberEndpoints } from './member-endpoints.ts';
+import { leaderIdIn, MemberEndpoints } from './member-endpoints.ts';
 
 /** Maximum number of connections kept for logged-in users. After that, a user's next request opens a new one. */
 const connectionsMax = 20;
@@ -117,19 +117,20 @@ class ConsoleCluster implements Disposable {
 
   readonly handle: HttpHandler = async (request) => {
     const memberId = request.header('quorate-member');
-    // The page asks for the leader after a learner's refusal. A learner does not tell where the others are.
-    if (memberId === 'leader') {
-      const advice = 'Start quoratectl console with the --endpoints of voting members.';
-      return refusal(400, 9, `This member is a learner, which answers almost no requests. ${advice}`);
-    }
     let endpoint: string | undefined;
     if (memberId !== undefined) {
       try {
         const { transport } = hasIdentity(this.#settings) ? this.#own : this.#connection(tokenOf(request));
-        endpoint = await this.#members.endpointOf(memberId, transport);
+        // The page asks for the leader after a learner's refusal.
+        const id = memberId === 'leader' ? await leaderIdIn(transport) : memberId;
+        if (id === undefined) return refusal(503, 14, 'etcdserver: no leader');
+        endpoint = await this.#members.endpointOf(id, transport);
       } catch (error) {
         if (!isEtcdError(error)) throw error;
-        return refusal(503, 14, error.message);
+        if (memberId !== 'leader' || isTransient(error.code)) return refusal(503, 14, error.message);
+        // A learner does not tell where the leader is if it runs etcd, or if that needs a login.
+        const advice = 'Start quoratectl console with the --endpoints of voting members.';
+        return refusal(400, 9, `This member is a learner, which answers almost no requests. ${advice}`);
       }
       if (endpoint === undefined)
         return refusal(404, 5, `no member has the id ${memberId}, or it advertises no client URL`);

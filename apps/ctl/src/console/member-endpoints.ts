@@ -46,3 +46,10 @@ export class MemberEndpoints {
     return remoteFirst(members.find(({ id }) => id.toString(16) === memberId)?.clientUrls ?? [])[0];
   }
 }
+
+/** The id of the leader in hexadecimal; `undefined` if there is none. Rejects with an `EtcdError`. */
+export async function leaderIdIn(transport: Transport): Promise<string | undefined> {
+  const { Status } = services['etcdserverpb.Maintenance'];
+  const { leader } = await transport.unary(Status, StatusRequest.create(), 'read');
+  return leader === 0n ? undefined : leader.toString(16);
+}

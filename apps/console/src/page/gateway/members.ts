@@ -22,12 +22,7 @@ export const memberList = signal<MemberList | undefined>(undefined);
 
 /** Lists the members. Rejects with a `GatewayError`. */
 export async function listMembers(options: CallOptions): Promise<MemberList> {
-  let list = await call<MemberList>('cluster/member/list', {}, options);
-  // If a learner serves this page, the leader has answered in its place.
-  if (list.members?.some(({ isLearner }) => isLearner)) {
-    const status = await call<{ header: HeaderJson }>('maintenance/status', {}, options).catch(() => list);
-    list = { ...list, header: status.header };
-  }
+  const list = await call<MemberList>('cluster/member/list', {}, options);
   memberList.value = list;
   return list;
 }

@@ -155,7 +155,7 @@ export function EditForm(props: EditFormProps) {
           <>
             <p>
               {base === undefined
-                ? `This creates ${keyText(key)}.`
+                ? `This creates ${keyText(key)}${current.keyValue?.lease === undefined ? '' : ' as a permanent key, without the lease that it had'}.`
                 : `This replaces the value of revision ${base.modRevision}.`}{' '}
               <span class="muted">
                 {formLabels[format.form]}: {plural(reviewed.length, 'byte')}.
