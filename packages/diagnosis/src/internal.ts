@@ -20,6 +20,7 @@ export {
 } from './checks/cluster-view.ts';
 export { quoratectl, withUser } from './checks/commands.ts';
 export { damageOf } from './checks/damage-findings.ts';
+export { watchedBytesMax } from './checks/etcd-stall.ts';
 export { type Finding, found, noted } from './checks/finding.ts';
 export { findingsOf } from './checks/findings.ts';
 export {

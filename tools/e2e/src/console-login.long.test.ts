@@ -107,6 +107,38 @@ describe.runIf(hasBrowser)('a user with few rights', () => {
     expect(complaints).toEqual([]);
   });
 
+  it('copies only the keys that were shown, also after another login', async () => {
+    const asRoot = async (path: string, request: object) => {
+      const { token } = await gateway(member.endpoint, 'auth/authenticate', { name: 'root', password: 'r' });
+      return await call(member, path, request, String(token));
+    };
+    const put = (key: string) => asRoot('kv/put', { key: base64(key), value: base64('x') });
+    await put('/app/from/shown');
+    await using window = await openConsole(member.endpoint, 'keys?find=/app/');
+    const { page } = window;
+    const button = (name: string) => page.getByRole('button', { name, exact: true });
+    await page.getByLabel('User').fill('joan');
+    await logIn(page, 'j');
+    await button('Choose several').click();
+    await page.getByRole('checkbox', { name: 'Choose /app/from/', exact: true }).check();
+    await button('Copy to…').click();
+    await page.getByLabel('Copy /app/from/ to').fill('/app/to/');
+    await button('Compare').click();
+    await page.getByText('+ /app/to/shown').waitFor();
+
+    await put('/app/from/later');
+    await asRoot('auth/user/changepw', { name: 'joan', password: 'k' });
+    await page.getByText('Your login has ended.').waitFor();
+    await logIn(page, 'k');
+    await page.getByText('Your login has ended.').waitFor({ state: 'detached' });
+    // Time for the page to repeat its requests, which shows nowhere.
+    await page.waitForTimeout(2000);
+    await button('Write 1 key').click();
+    await page.getByText('Wrote 1 of 1 keys.').waitFor();
+    const copies = await asRoot('kv/range', { key: base64('/app/to/'), range_end: base64('/app/to0') });
+    expect(copies).toMatchObject({ kvs: [{ key: base64('/app/to/shown') }] });
+  });
+
   it('sees the leases of the keys that they may read', async () => {
     await using window = await openConsole(member.endpoint, 'leases');
     const { page, complaints } = window;

@@ -2,6 +2,7 @@ import { nameMatcher } from '../../matching/name-matcher.ts';
 import type { KeyRange } from '../../paging/read-in-pages.ts';
 import { toBase64 } from '../gateway/bytes.ts';
 import { GatewayError } from '../gateway/call.ts';
+import { readHistoryCost, refuseStall } from '../gateway/history-cost.ts';
 import { type KeyValue, range } from '../gateway/key-value.ts';
 import { type WatchEvent, type WatchQuery, watch } from '../gateway/watch.ts';
 
@@ -49,14 +50,11 @@ function isCompacted(error: unknown): boolean {
   return error instanceof GatewayError && error.message.includes('has been compacted');
 }
 
-/**
- * If the server sends nothing for this long, in milliseconds, it has scanned its whole history. etcd reads about a
- * million changes per second.
- */
-const firstSilenceMs = 5_000;
+/** After this much silence, in milliseconds, the server is asked whether it is still reading its history. */
+const silenceMs = 1_000;
 
-/** After the first response, the others follow immediately. */
-const laterSilenceMs = 1_500;
+/** Other clients' watchers may be what is behind, so the wait for it ends after this many milliseconds. */
+const catchUpMsMax = 120_000;
 
 /**
  * Fetches all changes of a key since the last compaction, newest first, including deletions and earlier incarnations.
@@ -64,7 +62,7 @@ const laterSilenceMs = 1_500;
  */
 export async function wholeHistory(key: Uint8Array, signal: AbortSignal): Promise<readonly Version[]> {
   const versions: Version[] = [];
-  await replay({ key }, signal, ({ keyValue, isDelete }) => {
+  await replay({ key }, 'quoratectl history KEY, which reads a snapshot', signal, ({ keyValue, isDelete }) => {
     versions.push({ revision: keyValue.modRevision, keyValue: isDelete ? undefined : keyValue });
   });
   return versions.reverse();
@@ -86,7 +84,7 @@ export async function findDeleted(
   const found = new Map<string, KeyValue>();
   let isCut = false;
   for (const { key, end } of ranges) {
-    await replay({ key, end, onlyDeletions: true }, signal, ({ keyValue }) => {
+    await replay({ key, end, onlyDeletions: true }, 'quoratectl diff PREFIX --rev REVISION', signal, ({ keyValue }) => {
       if (!matches(keyValue.key)) return;
       const name = toBase64(keyValue.key);
       found.delete(name);
@@ -101,37 +99,67 @@ export async function findDeleted(
   return { deleted: deleted.sort((a, b) => b.modRevision - a.modRevision), isCut };
 }
 
-/** Reports the events between the last compaction and now. */
-async function replay(query: WatchQuery, signal: AbortSignal, onEvent: (event: WatchEvent) => void): Promise<void> {
+/**
+ * Reports the events between the last compaction and now.
+ *
+ * @param instead what to run for an etcd that this would stall
+ */
+async function replay(
+  query: WatchQuery,
+  instead: string,
+  signal: AbortSignal,
+  onEvent: (event: WatchEvent) => void,
+): Promise<void> {
+  const before = await readHistoryCost(signal);
+  refuseStall(before, instead);
+  const isBehind = async () => (await readHistoryCost(signal)).watchersBehind > before.watchersBehind;
   let startRevision: number | undefined = 1;
-  while (startRevision !== undefined) startRevision = await replayFrom({ ...query, startRevision }, signal, onEvent);
+  while (startRevision !== undefined) {
+    startRevision = await replayFrom({ ...query, startRevision }, isBehind, signal, onEvent);
+  }
 }
 
-/** If the revision to start with has been compacted, resolves with the first one that is still available. */
+/**
+ * A watch does not say when it has sent all past events, and is silent for as long as it reads changes of other keys.
+ * So it is stopped after a silence that began when the server had no further watcher behind.
+ *
+ * If the revision to start with has been compacted, resolves with the first one that is still available.
+ */
 async function replayFrom(
   query: WatchQuery,
+  isBehind: () => Promise<boolean>,
   signal: AbortSignal,
   onEvent: (event: WatchEvent) => void,
 ): Promise<number | undefined> {
-  const silence = new AbortController();
-  const endAfter = (ms: number) => window.setTimeout(() => silence.abort(), ms);
-  let timer = endAfter(firstSilenceMs);
+  const done = new AbortController();
+  const answers = watch(query, AbortSignal.any([signal, done.signal]));
   try {
-    let newest: number | undefined;
-    for await (const { events, compactRevision, revision } of watch(query, AbortSignal.any([signal, silence.signal]))) {
+    let answer = await answers.next();
+    const newest = answer.value?.revision ?? 0;
+    for (; !answer.done; answer = await unlessCaughtUp(answers.next(), isBehind)) {
+      const { events, compactRevision } = answer.value;
       if (compactRevision !== undefined) return compactRevision;
-      newest ??= revision;
       for (const event of events) onEvent(event);
       // Keys that change all the time leave no silence.
       if ((events.at(-1)?.keyValue.modRevision ?? -1) >= newest) break;
-      window.clearTimeout(timer);
-      timer = endAfter(laterSilenceMs);
     }
-  } catch (error) {
-    // A watch does not end by itself, so this one is stopped when no more events arrive.
-    if (!silence.signal.aborted) throw error;
+    return undefined;
   } finally {
-    window.clearTimeout(timer);
+    done.abort();
   }
-  return undefined;
+}
+
+async function unlessCaughtUp<Answer>(
+  next: Promise<IteratorResult<Answer, void>>,
+  isBehind: () => Promise<boolean>,
+): Promise<IteratorResult<Answer, void>> {
+  const afterSilence = () =>
+    Promise.race([next, new Promise<undefined>((resolve) => window.setTimeout(resolve, silenceMs, undefined))]);
+  let answer = await afterSilence();
+  for (let waitedMs = 0; answer === undefined; waitedMs += silenceMs) {
+    if (waitedMs >= catchUpMsMax) throw new Error('The server has not finished reading its history.');
+    const wasBehind = await isBehind();
+    answer = (await afterSilence()) ?? (wasBehind ? undefined : { done: true, value: undefined });
+  }
+  return answer;
 }

@@ -58,7 +58,7 @@ export function UsagePage() {
       </form>
       {needsScan && (
         <Empty>
-          This server does not count its keys. They can be read with their history, which keeps a large one busy.{' '}
+          This server does not count its keys. They can be read with their history.{' '}
           <button type="button" onClick={() => setMayScan(true)}>
             Read all keys
           </button>

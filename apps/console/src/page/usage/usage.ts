@@ -2,6 +2,7 @@ import { type UsageView, usageView } from '@quorate/browsing/internal/views';
 import type { KeyUsage, UsageResponse } from '@quorate/protocol';
 import { fromBase64, toBase64 } from '../gateway/bytes.ts';
 import { call } from '../gateway/call.ts';
+import { readHistoryCost, refuseStall } from '../gateway/history-cost.ts';
 import { range } from '../gateway/key-value.ts';
 import { keyText } from '../gateway/visible-text.ts';
 
@@ -34,6 +35,7 @@ export async function readUsage(
   { prefix, limit, mayScan }: UsageQuery,
   signal: AbortSignal,
 ): Promise<UsageView & Pick<UsageResponse, 'isPartial'>> {
+  if (mayScan) refuseStall(await readHistoryCost(signal), 'quoratectl usage, which reads a snapshot');
   const request = { prefix: toBase64(prefix), limit, may_scan: mayScan };
   const usage = usageOf(await call<UsageJson>('usage/status', request, { signal, ...(mayScan && { timeoutMs: 0 }) }));
   const readValue = async (key: Uint8Array) =>

@@ -1,15 +1,9 @@
-import { formatBytes } from '@quorate/diagnosis/internal';
+import { formatBytes, watchedBytesMax } from '@quorate/diagnosis/internal';
 import { services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
 import type { SnapshotFile, UsageCounters } from './usage-counters.ts';
-
-/**
- * A larger etcd is read in a snapshot. Its writes wait while it loads all the rest of its history for each batch of a
- * watch, and while it lists or counts all keys. Small pages do not help: for each, it counts all the keys that follow.
- */
-const watchedBytesMax = 64 * 1024 ** 2;
 
 /** Reading the cluster itself would hold up its writes. */
 export class StallRefused extends CtlError {}

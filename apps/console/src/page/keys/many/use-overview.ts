@@ -1,3 +1,4 @@
+import { useRef } from 'preact/hooks';
 import type { KeyRange } from '../../../paging/read-in-pages.ts';
 import type { Bytes } from '../../gateway/bytes.ts';
 import { range } from '../../gateway/key-value.ts';
@@ -17,7 +18,10 @@ export interface Overview {
 
 /** Counts the keys of some ranges at a revision; 0 for the latest. */
 export function useOverview(ranges: readonly KeyRange[], at: number): RequestState<Overview> {
+  // A login repeats requests, but a dialog has made its plan for the keys of the first response.
+  const first = useRef<Overview>(undefined);
   return useAnswer(async (signal) => {
+    if (first.current !== undefined) return first.current;
     let overview: Overview = { count: 0, keys: [], revision: at };
     for (const { key, end } of ranges) {
       const limit = Math.max(1, shownMax - overview.keys.length);
@@ -25,6 +29,7 @@ export function useOverview(ranges: readonly KeyRange[], at: number): RequestSta
       const keys = [...overview.keys, ...answer.keyValues.map((each) => each.key)].slice(0, shownMax);
       overview = { count: overview.count + answer.count, keys, revision: overview.revision || answer.revision };
     }
-    return overview;
+    first.current ??= overview;
+    return first.current;
   }, []);
 }
