@@ -10,6 +10,11 @@ import { MemberProcess } from './process/member-process.ts';
 import { inRepository } from './programs/repository.ts';
 
 const seaweed = findSeaweed();
+const environment = {
+  AWS_ACCESS_KEY_ID: SeaweedServer.accessKey,
+  AWS_SECRET_ACCESS_KEY: SeaweedServer.secretKey,
+  AWS_EC2_METADATA_DISABLED: 'true',
+};
 const patience = { timeout: 60_000, interval: 500 };
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const inDialog = (page: Page, name: string) => page.getByRole('dialog').getByRole('button', { name, exact: true });
@@ -28,7 +33,8 @@ describe.runIf(hasBrowser && seaweed)('the console of three members with TLS, us
       '--command-timeout=30s',
       '--dial-timeout=30s',
     ];
-    return (await promisify(execFile)(inRepository('bin/quoratectl'), [...flags, ...words])).stdout.trim();
+    const env = { ...process.env, ...environment };
+    return (await promisify(execFile)(inRepository('bin/quoratectl'), [...flags, ...words], { env })).stdout.trim();
   };
   const open = (member: MemberProcess, place: string) =>
     openConsole(member.endpoint, place, { acceptsAnyCertificate: true });
@@ -56,7 +62,7 @@ describe.runIf(hasBrowser && seaweed)('the console of three members with TLS, us
         ...[`--peer-trusted-ca-file=${peers.ca}`, '--peer-client-cert-auth'],
         `--backup-to=s3://${SeaweedServer.bucket}/console?endpoint=http://127.0.0.1:${store.port}`,
       ],
-      environment: { AWS_ACCESS_KEY_ID: SeaweedServer.accessKey, AWS_SECRET_ACCESS_KEY: SeaweedServer.secretKey },
+      environment,
     };
     members = resources.use(await Cluster.start([options, options, options])).members as typeof members;
     for (const command of ['user add root:r', 'user grant-role root root', 'auth enable'])

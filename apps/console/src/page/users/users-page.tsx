@@ -16,6 +16,13 @@ const refreshMs = 3_000;
 export function UsersPage() {
   const { value: access, error, reload } = useAnswer(readAccess, []);
   const [question, ask] = useState<Question>();
+  // The next dialog waits for the state after the user's own change, which it would otherwise take for a conflict.
+  const [superseded, setSuperseded] = useState<Access>();
+  const done = () => {
+    ask(undefined);
+    setSuperseded(access);
+    reload();
+  };
   useInterval(async (signal) => {
     if (access === undefined) return;
     const { isEnabled, revision } = await readAuthStatus(signal);
@@ -30,8 +37,8 @@ export function UsersPage() {
       {access.users.length > 0 && <AccessCheck access={access} />}
       <Users access={access} ask={ask} />
       <Roles access={access} ask={ask} />
-      {question && (
-        <QuestionDialog question={question} access={access} onClose={() => ask(undefined)} onDone={reload} />
+      {question && access !== superseded && (
+        <QuestionDialog question={question} access={access} onClose={() => ask(undefined)} onDone={done} />
       )}
     </>
   );
