@@ -31,8 +31,12 @@ it('the founder of a second cluster is named through any endpoints, and the advi
   const [a, b, c] = cluster.members as Three;
   await a.stop();
   await a.wipe();
+  // It would found nothing while they call, and give way to them while it is empty.
+  for (const other of [b, c]) other.signal('SIGSTOP');
   a.start([a]);
   await a.ready();
+  await succeeds([a], 'put', 'key', 'value');
+  for (const other of [b, c]) other.signal('SIGCONT');
   let report = '';
   for (const asked of [[b], [a, b, c]]) {
     await expect.poll(async () => (report = await doctor(asked)), patience).toContain('Found 1 problem.');

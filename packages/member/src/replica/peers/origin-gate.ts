@@ -74,7 +74,9 @@ export class OriginGate implements PeerGate {
   differsFrom(theirs: Origin): boolean {
     const [own, { revision }] = [this.origin, this.#booted.state.store];
     const isEarlier = !own.id && revision > 1 && revision < revisionOfFingerprint(theirs.data ?? '');
-    return isEarlier || originsDiffer(own, theirs);
+    // A leader that runs etcd gives the same id to members with any data. Once both serve, comparing them decides.
+    const isOtherRestore = this.#isFresh && own.kind === 'restored' && theirs.kind === 'restored';
+    return isEarlier || originsDiffer(own, theirs) || (isOtherRestore && dataDiffers(own, theirs));
   }
 
   refusal(id: bigint | undefined, texts: OriginTexts): string | undefined {

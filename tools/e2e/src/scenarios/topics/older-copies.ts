@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import type { MemberProcess } from '../../process/member-process.ts';
-import { eventually, holds, listening, writes } from '../suite/gateway.ts';
+import { call, eventually, holds, listening, writes } from '../suite/gateway.ts';
 import type { Scenario } from '../suite/scenario.ts';
 import { chart } from '../suite/setups.ts';
 
@@ -41,6 +42,13 @@ function withoutVote(loss: string, path: string, damage = 'true'): Scenario {
   };
 }
 
+/** Members tell each other their positions once a second. */
+async function seesAllCaughtUp(member: MemberProcess): Promise<void> {
+  const { raftIndex } = await call<{ raftIndex: string }>(member, 'maintenance/status');
+  const seen = () => [...readFileSync(`${member.dataDir}/member/positions`, 'utf8').matchAll(/&\w+=\d+-(\d+)/g)];
+  await eventually('positions', () => seen().filter(([, index]) => Number(index) >= Number(raftIndex)).length === 2);
+}
+
 /** Nothing in the victim's files shows that they are a copy, but `lagging` has seen it further on. */
 const overwrittenInPlace: Scenario = {
   name: 'a member whose files were overwritten with old ones makes no quorum with one that has seen it further on',
@@ -52,6 +60,7 @@ const overwrittenInPlace: Scenario = {
     world.shell(`cp -a ${victim.dataDir}/member old`);
     victim.restart();
     await writes(members, 'seen');
+    if (world.kind === 'quorate') await seesAllCaughtUp(lagging);
     await lagging.stop();
     await writes([complete, victim], 'acknowledged');
     await Promise.all([complete.stop('SIGKILL'), victim.stop('SIGKILL')]);
