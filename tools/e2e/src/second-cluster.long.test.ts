@@ -35,6 +35,24 @@ async function calledBy(first: MemberProcess, other: MemberProcess): Promise<voi
   await sleep(1000);
 }
 
+it.concurrent('a founder that has applied only its own entry so far does not take itself for alone', async ({
+  expect,
+}) => {
+  await using one = await MemberProcess.prepare();
+  await using other = await MemberProcess.prepare({ name: 'm2' });
+  const both = [one, other];
+  // The ids decide whose entry is the first.
+  for (const slow of both) {
+    for (const member of both) {
+      member.setEnvironment('GOFAIL_FAILPOINTS', member === slow ? 'beforeApplyOneConfChange=sleep("1500ms")' : '');
+      member.start(both);
+    }
+    await Promise.all(both.map((member) => member.ready()));
+    expect(await etcdctl(slow, 'put', 'k', 'v')).toBe('OK\n');
+    await Promise.all(both.map((member) => member.stop('SIGKILL').then(() => member.wipe())));
+  }
+});
+
 it.concurrent('a founder that lost its disk stops when a former peer calls, until the operator decides', async ({
   expect,
 }) => {

@@ -1,6 +1,6 @@
 import type { Caller } from '@quorate/auth';
 import type { HashKvResult } from '@quorate/mvcc-store';
-import { EntryType, hexId, type SnapshotBody } from '@quorate/protocol';
+import { EntryType, foundingTerm, hexId, type SnapshotBody } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import type { ClusterMember } from '@quorate/snapshot';
 import type { PeerAddress } from '../boot/join/joiner.ts';
@@ -254,6 +254,11 @@ export abstract class Replica {
   /** Whether the member is known to have begun without data, and not from a restore. */
   get beganEmpty(): boolean {
     return this.#booted.log.beganEmpty === true && this.origin === undefined;
+  }
+
+  /** Whether it has yet to apply an entry that adds a founder, and so does not know all of them. */
+  get isFounding(): boolean {
+    return this.#parts.node.termAt(this.appliedIndex + 1) === foundingTerm;
   }
 
   /** The request in an entry of the log: empty if it has none, undefined if the log in memory lacks the entry. */

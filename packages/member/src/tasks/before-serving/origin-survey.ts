@@ -38,9 +38,9 @@ export interface Survey {
 }
 
 /** Whether a member is the only voter of its cluster. */
-export function isAlone({ id, state }: Replica): boolean {
+export function isAlone({ id, state, isFounding }: Replica): boolean {
   const voters = state.membership.voters();
-  return voters.length === 1 && voters[0]?.id === id;
+  return voters.length === 1 && voters[0]?.id === id && !isFounding;
 }
 
 /** Asks members and callers which cluster they belong to, and tells the gate whom it may admit. */
