@@ -100,6 +100,7 @@ const shared: Stage = [
     { name: 'power-cuts', minutes: 1, command: 'npm run --silent torture -- --power-cuts --seed 1 --rounds 10' },
     { name: 'shadow-kubernetes', minutes: 2, command: 'tools/e2e/kubernetes.sh shadow 3.6' },
     { name: 'rare-paths', minutes: 1, command: many(tests(...files(withRarePaths), rarePaths)) },
+    { name: 'origins', minutes: 6, command: many(tests('origins.long')) },
     { name: 'turn-work', minutes: 2, command: many(tests('turn-work.long')) },
     { name: 'artifacts', minutes: 11, command: tests(...files(artifacts)) },
   ],

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { cpSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { it } from 'vitest';
@@ -51,6 +52,31 @@ it.concurrent('a founder that has applied only its own entry so far does not tak
     expect(await etcdctl(slow, 'put', 'k', 'v')).toBe('OK\n');
     await Promise.all(both.map((member) => member.stop('SIGKILL').then(() => member.wipe())));
   }
+});
+
+it.concurrent('the only member does not give out the revisions again that a copy of its files lacks', async ({
+  expect,
+}) => {
+  await using only = await MemberProcess.single();
+  const put = async (value: string) => JSON.parse(await etcdctl(only, 'put', 'k', value, '-wjson')).header.revision;
+  const [copy, synced] = [join(only.folder, 'copy'), 'member/wal/synced.tmp'];
+  await put('copied');
+  await only.stop();
+  cpSync(only.dataDir, copy, { recursive: true });
+  only.restart();
+  await only.ready();
+  const lost = await put('v'.repeat(5000));
+  await only.stop();
+  cpSync(join(only.dataDir, synced), join(copy, synced));
+  await only.wipe();
+  renameSync(copy, only.dataDir);
+  for (const _ of ['first', 'second']) {
+    only.restart();
+    await expect(only.ready()).rejects.toThrow('is a copy that lacks later writes');
+  }
+  only.restart(only.kind, ['--force-new-cluster']);
+  await only.ready();
+  expect(await put('after')).toBeGreaterThan(lost);
 });
 
 it.concurrent('a founder that lost its disk stops when a former peer calls, until the operator decides', async ({

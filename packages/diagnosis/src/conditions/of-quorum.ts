@@ -260,6 +260,8 @@ export const ofQuorum = {
         'To keep this data instead, stop that cluster, and start this member again. If it has no quorum then, or still refuses, start it once with --force-new-cluster.',
       'restored-alone':
         'To restore all members, stop them, and run `{command}` on each, with its own name and directory. To go on with this one alone, stop the others, and let --initial-cluster name only this member.',
+      'short-copy':
+        'If you have the complete files, put those in its place. To go on without these writes, start it once with --force-new-cluster.',
       'restored-for-other':
         'Each member needs a restore of its own. Run `{command}` here, with the same file and other options as for the others.',
       'others-files':

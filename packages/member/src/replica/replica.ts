@@ -246,6 +246,11 @@ export abstract class Replica {
     return this.#booted.isRestart;
   }
 
+  /** Whether its log is known to lack its last writes. */
+  get isShort(): boolean {
+    return this.#booted.log.isShort === true;
+  }
+
   /** Whether a program may have overwritten its files with a copy since it last ran. */
   get isRetouched(): boolean {
     return this.#booted.log.isRetouched === true;

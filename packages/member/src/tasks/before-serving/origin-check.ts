@@ -6,7 +6,7 @@ import { urlsOf } from '../../boot/join/bootstrap.ts';
 import type { Callers, InitialCluster, PeerAddress } from '../../boot/join/joiner.ts';
 import { selfIn } from '../../boot/join/report-on.ts';
 import { FatalMemberError } from '../../state/member-error.ts';
-import { aloneText, othersFilesText, type Whereabouts, yieldingText } from './origin-messages.ts';
+import { aloneText, othersFilesText, shortCopyText, type Whereabouts, yieldingText } from './origin-messages.ts';
 import { type Standing, yieldsTo } from './origin-rule.ts';
 import { type FoundRival, isAlone, OriginSurvey, type OriginSurveyOptions, type Survey } from './origin-survey.ts';
 
@@ -69,6 +69,12 @@ export class OriginCheck {
     if (!self || !isAlone(member)) return;
     // A leader has reached it before it elected itself. Alone, it would wait for nobody.
     if (databaseNotes.log.name === 'outdated') throw new FatalMemberError(yieldingText('old-copy', member, settings));
+    if (member.isShort && !gate.isFresh) {
+      // The next start no longer sees that the log was short.
+      const text = shortCopyText(settings);
+      await databaseNotes.note({ yielded: text });
+      throw new FatalMemberError(text);
+    }
     if (!gate.isFresh || gate.origin.kind !== 'restored') return;
     const { otherUrls } = urlsOf(settings.name, settings.initialCluster);
     const named = otherUrls.filter((urls) => !urls.some((url) => settings.peerUrls.includes(url)));

@@ -46,6 +46,12 @@ export function aloneText(named: readonly (readonly string[])[], where: Whereabo
   return `${found}, so each would serve apart. ${adviceOf({ key: 'two-clusters/restored-alone', command: restoreCommand(where) })}`;
 }
 
+/** For the only member, if its files show that they lack writes. */
+export function shortCopyText({ dataDirectory }: Whereabouts): string {
+  const found = `${dataDirectory} is a copy that lacks later writes of this member, whose revisions it would give out again`;
+  return `${found}. ${adviceOf('two-clusters/short-copy')}`;
+}
+
 /** For a member that has the name and the address of one member, and the files of another. */
 export function othersFilesText(owner: ClusterMember, isRestored: boolean, where: Whereabouts): string {
   const { name, dataDirectory: directory } = where;
