@@ -31,16 +31,9 @@ export class PeerError extends Error {
 export function requireDelivered(peer: string, status: number, text: string): void {
   if (status === 204 || status === 200) return;
   const said = `peer ${peer} responded with ${status}: ${text}`;
-  switch (status) {
-    case 403:
-      // etcd also answers 403 to messages for another member, which happens while the peer's address belongs to a
-      // different one.
-      throw new PeerError(text.includes('mismatch') ? 'status' : 'removed', said, { status });
-    case 410:
-      throw new PeerError('removed', said, { status });
-    case 412:
-      throw new PeerError('incompatible', said, { status });
-    default:
-      throw new PeerError('status', said, { status });
+  // The status alone is no evidence. A proxy may give it, and etcd gives 403 to a message for another member too.
+  if ((status === 403 || status === 410) && text.includes('removed member')) {
+    throw new PeerError('removed', said, { status });
   }
+  throw new PeerError(status === 412 ? 'incompatible' : 'status', said, { status });
 }

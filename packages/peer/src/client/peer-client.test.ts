@@ -40,6 +40,15 @@ describe('a client of other members', () => {
     await expect(other.client.renewLeases([other.url], [7n], 2000)).rejects.toThrow();
   });
 
+  it("takes no lease for lost, and no replacement for refused, on a proxy's word", async () => {
+    await using missing = await saying('no route', 404);
+    await expect(missing.client.renewLease([missing.url], 7n, 2000)).rejects.toThrow('no route');
+    const asked = LeaseInternalRequest.create({});
+    await expect(missing.client.leaseTimeToLive([missing.url], asked, 2000)).rejects.toThrow('no route');
+    await using mesh = await saying('RBAC: access denied', 403);
+    await expect(mesh.client.replace([mesh.url], '{}', 2000)).rejects.toMatchObject({ status: undefined });
+  });
+
   it('reaches a member whose stored URL has an IPv4 address in brackets', async () => {
     await using other = await saying('{"etcdserver":"3.5.0"}', 200);
     const url = `http://[127.0.0.1]:${new URL(other.url).port}`;

@@ -117,7 +117,7 @@ export class PeerClient {
     try {
       return LeaseKeepAliveResponse.decode((await this.#ask(urls, request, timeoutMs)).body).ttl;
     } catch (error) {
-      if (error instanceof PeerError && error.status === 404) return undefined;
+      if (isLeaseNotFound(error)) return undefined;
       throw error;
     }
   }
@@ -146,7 +146,7 @@ export class PeerClient {
       );
       return await decodeLeaseAnswer(asked, this.#http.clock);
     } catch (error) {
-      if (error instanceof PeerError && error.status === 404) return undefined;
+      if (isLeaseNotFound(error)) return undefined;
       throw error;
     }
   }
@@ -234,6 +234,9 @@ export class PeerClient {
       try {
         const answer = await ask(this.#http, { ...request, baseUrl }, { bytesMax, timeoutMs });
         const { status } = answer;
+        // These refuse a replacement. From a member, they name its cluster.
+        const isOfProxy = (status === 403 || status === 409) && !answer.headers['x-etcd-cluster-id'];
+        if (isOfProxy) throw new PeerError('unreachable', `${baseUrl} responded with ${status}: ${textOf(answer)}`);
         if (status >= 300) throw new PeerError('status', textOf(answer), { status });
         return answer;
       } catch (error) {
@@ -244,6 +247,11 @@ export class PeerClient {
     }
     throw last;
   }
+}
+
+/** A proxy in front of the leader may give the same status. */
+function isLeaseNotFound(error: unknown): boolean {
+  return error instanceof PeerError && error.status === 404 && error.message.includes('lease not found');
 }
 
 function documentIn(answer: PeerAnswer): object {
