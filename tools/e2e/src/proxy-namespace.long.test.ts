@@ -1,4 +1,5 @@
 // Two teams share a member, each behind a proxy with its namespace.
+import { EtcdClient } from '@quorate/client';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { AnyCall } from './access/any-call.ts';
 import { type SampleCall, sampleCalls } from './access/sample-calls.ts';
@@ -114,6 +115,15 @@ it("Go's sessions, status and health work, and its list of members leads to this
     await etcdctl.output(['endpoint', 'health']);
   }
   await expect(proxyOf('ours/', '--advertise-client-url=')).rejects.toThrow('needs an --advertise-client-url');
+});
+
+it('our client gets leases, although it would choose their ids', async () => {
+  await using client = new EtcdClient({ endpoints: ours.endpoint });
+  await using lease = await client.leases.grant(60);
+  await client.kv.put('leased', 'v', { lease });
+  expect(await client.leases.list()).toContain(lease.id);
+  expect(await client.leases.keepAliveOnce(lease)).toBe(60);
+  await expect(client.leases.grant(60, { id: 7n })).rejects.toThrow('ask for the ID 0');
 });
 
 it("keeps a member's metrics from its clients", async () => {

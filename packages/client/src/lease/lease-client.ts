@@ -42,10 +42,10 @@ export class LeaseClient implements Leases {
   async #obtain(ttlSeconds: number, options: GrantOptions): Promise<Lease> {
     // Choosing the id here means that a retry finds the lease of the first attempt, instead of leaving an orphan
     // behind.
-    const id = options.id ?? randomLeaseId(this.#transport.runtime.random);
+    const asked = options.id ?? randomLeaseId(this.#transport.runtime.random);
     const idempotent = options.idempotent ?? options.id === undefined;
     const sentMs = this.#clock.monotonicMs();
-    const granted = await this.#grant(id, ttlSeconds, { ...options, idempotent });
+    const { id, ttl: granted } = await this.#grant(asked, ttlSeconds, { ...options, idempotent });
     if (granted === undefined) return await this.#obtain(ttlSeconds, options);
     const keepAlive = options.keepAlive ?? true;
     if (!keepAlive || this.#clock.monotonicMs() < leaseTimes(sentMs, granted).lostMs) {
@@ -111,14 +111,18 @@ export class LeaseClient implements Leases {
     return leases.map(({ id }) => id);
   }
 
-  /** Resolves with the TTL, or with `undefined` if an earlier attempt got the lease and it has expired since. */
-  async #grant(id: bigint, ttl: number, options: GrantOptions): Promise<number | undefined> {
+  /** The TTL is `undefined` if an earlier attempt got the lease and it has expired since. */
+  async #grant(id: bigint, ttl: number, options: GrantOptions): Promise<{ id: bigint; ttl: number | undefined }> {
+    const ask = (asked: bigint) =>
+      this.#transport.unary(rpcs.LeaseGrant, { id: asked, ttl }, 'write', callOptionsIn(options));
     try {
-      return (await this.#transport.unary(rpcs.LeaseGrant, { id, ttl }, 'write', callOptionsIn(options))).ttl;
+      return await ask(id);
     } catch (error) {
+      // A proxy with a namespace chooses the ids itself.
+      if (isEtcdError(error) && error.code === 'invalid-argument' && options.id === undefined) return await ask(0n);
       // An earlier attempt succeeded. A keep-alive returns the TTL it was granted.
       if (isEtcdError(error) && error.code === 'lease-exists' && error.mayHaveExecuted) {
-        return await this.keepAliveOnce(id, callOptionsIn(options)).catch(unlessExpired);
+        return { id, ttl: await this.keepAliveOnce(id, callOptionsIn(options)).catch(unlessExpired) };
       }
       // Nobody else knows the id, so a lease that was granted after all would be orphaned. Revoke it.
       if (isEtcdError(error) && error.mayHaveExecuted && options.id === undefined && !this.#transport.closed.aborted) {

@@ -16,7 +16,7 @@ export interface LeaseEvents {
 }
 
 export interface GrantOptions extends CallOptions {
-  /** The id to use. By default, the client chooses a random one. */
+  /** The id to use. By default, the client chooses a random one, unless a proxy with a namespace must choose. */
   readonly id?: bigint | undefined;
   /** Whether to keep the lease alive until `revoke()` or `release()`. Defaults to `true`. */
   readonly keepAlive?: boolean | undefined;
