@@ -85,7 +85,10 @@ it('DNS rebinding is rejected unless hosts are configured', async () => {
     expect((await send('GET', '/metrics', browser)).status).toBe(421);
     // Behind a proxy with TLS.
     expect((await send('GET', '/metrics', { ...browser, 'sec-fetch-site': 'none' })).status).not.toBe(421);
-    expect((await send('OPTIONS', '/v3/kv/put', { ...browser, origin: 'https://ops.example' })).status).toBe(200);
+    const secure = { ...browser, origin: 'https://ops.example' };
+    expect((await send('OPTIONS', '/v3/kv/put', { ...secure, 'sec-fetch-site': 'same-origin' })).status).toBe(200);
+    expect((await send('OPTIONS', '/v3/watch', { ...secure, upgrade: 'websocket' })).status).toBe(200);
+    expect((await send('POST', '/v3/kv/put', secure)).status, 'a form that is sent without TLS').toBe(421);
     expect((await send('OPTIONS', '/v3/kv/put', { host: rebound.host })).status, 'no browser').toBe(200);
   }
   for (const accessControl of [

@@ -83,14 +83,15 @@ function isOwnPage(request: HttpRequest, origin: string): boolean {
 
 /**
  * Whether a browser has sent the request without TLS, also to a proxy in between. Only a GET, which reads no keys, can
- * lack the origin. With TLS, it has `Sec-Fetch-Site`.
+ * lack the origin. With TLS, it has `Sec-Fetch-Site`, unless it opens a WebSocket. An origin with `https` alone does
+ * not show TLS, because such a page may send a form without it.
  */
 function isFromPlainPage(request: HttpRequest): boolean {
   if (request.secure) return false;
   const origin = request.header('origin');
-  if (origin !== undefined) return !origin.startsWith('https:');
-  const isBrowser = request.method === 'GET' && request.header('user-agent')?.startsWith('Mozilla/') === true;
-  return isBrowser && request.header('sec-fetch-site') === undefined;
+  const hasSite = request.header('sec-fetch-site') !== undefined;
+  if (origin !== undefined) return !origin.startsWith('https:') || !(hasSite || request.header('upgrade'));
+  return !hasSite && request.method === 'GET' && request.header('user-agent')?.startsWith('Mozilla/') === true;
 }
 
 /**
