@@ -263,6 +263,8 @@ describe('the command line', () => {
     [`${listening(open)} --client-cert-auth`, `--client-cert-auth would keep nobody out of ${open}`],
     [`${listening(`${open},http://localhost:1`)} --trusted-ca-file=ca`, `would keep nobody out of ${open},`],
     ['--listen-peer-urls=http://0.0.0.0:2380 --peer-client-cert-auth', '--peer-client-cert-auth would keep nobody'],
+    [`${listening(open)} --client-cert-allowed-cn=a`, '--client-cert-allowed-cn would keep nobody'],
+    ['--listen-peer-urls=http://0.0.0.0:2380 --peer-cert-allowed-hostname=a', '--peer-cert-allowed-hostname would'],
     [`${listening(secure)} --client-cert-auth`, 'public authority; set --trusted-ca-file'],
     ['--listen-peer-urls=https://0.0.0.0:2380 --peer-auto-tls --peer-client-cert-auth', 'set --peer-trusted-ca-file'],
   ])('refuses %s', async (words, reason) => {

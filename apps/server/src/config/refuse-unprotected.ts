@@ -1,3 +1,4 @@
+import { admissionFlags } from '../tls/require-protection.ts';
 import { protectingFlags } from './access-flags.ts';
 import type { CommandLine } from './command-line.ts';
 import { ConfigError } from './config-error.ts';
@@ -36,21 +37,20 @@ export function refuseIgnoredProtection(
 export function refuseOpenPorts(config: ServerConfig): void {
   const { clientTls, peerTls, listenPeerUrls, listenMetricsUrls } = config;
   const clientUrls = [...config.listenClientUrls, ...config.listenClientHttpUrls];
-  if (clientTls.clientCertAuth) refusePlain('--client-cert-auth', clientUrls);
-  if (clientTls.trustedCaFile !== '') refusePlain('--trusted-ca-file', clientUrls);
+  refusePlain(admissionFlags(clientTls, ''), clientUrls);
   // A member on its way to TLS needs --peer-trusted-ca-file for calling those that are ahead of it.
-  if (peerTls.clientCertAuth) refusePlain('--peer-client-cert-auth', listenPeerUrls);
+  refusePlain(admissionFlags({ ...peerTls, trustedCaFile: '' }, 'peer-'), listenPeerUrls);
   refusePublicAuthorities(clientTls, [...clientUrls, ...listenMetricsUrls], '');
   refusePublicAuthorities(peerTls, listenPeerUrls, 'peer-');
 }
 
 /** A mix of `https` and `http` is deliberate. */
-function refusePlain(flag: string, urls: readonly EtcdUrl[]): void {
-  if (urls.some(isSecure) || !urls.some(isReachable)) return;
+function refusePlain(flags: readonly string[], urls: readonly EtcdUrl[]): void {
+  if (flags.length === 0 || urls.some(isSecure) || !urls.some(isReachable)) return;
   const open = urlTexts(urls.filter(isReachable)).join(', ');
   throw new ConfigError(
     'invalid',
-    `${flag} would keep nobody out of ${open}, because only TLS has certificates; listen on https, or remove the flag`,
+    `${flags.join(' and ')} would keep nobody out of ${open}, because only TLS has certificates; listen on https, or remove ${flags.length > 1 ? 'them' : 'it'}`,
   );
 }
 
