@@ -3,8 +3,10 @@ import { writeFileSync } from 'node:fs';
 import { request as plainRequest } from 'node:http';
 import { request as secureRequest } from 'node:https';
 import { join } from 'node:path';
+import { services } from '@quorate/protocol';
 import { describe, it, vi } from 'vitest';
 import { KvClient } from './client/kv-client.ts';
+import { callUnary, openChannel } from './client/unary-call.ts';
 import {
   Authority,
   type CertificateFiles,
@@ -109,6 +111,21 @@ describe('with one authority for both ports, and users', () => {
     second.restart();
     await second.ready();
     expect(await ctlOf(second, root)('get red/a --print-value-only')).toBe('2\n');
+  });
+
+  it('the start check finds a member whose certificate has become that of a user', async ({ expect }) => {
+    using authority = new Authority();
+    const root = authority.issue('root');
+    await using cluster = await Cluster.start([optionsOf(authority.issue('rita')), optionsOf(authority.issue('m2'))]);
+    const [first] = cluster.members as [MemberProcess];
+    for (const words of withUsers) await ctlOf(first, root)(words);
+    const { CheckStart } = services['quoratepb.Support'];
+    const channel = openChannel(first.endpoint, clientCertificates(root));
+    const check = async () => {
+      const { problems } = await callUnary(channel, CheckStart, CheckStart.request.create());
+      expect(problems).toMatchObject([{ check: 'peers', text: expect.stringContaining('--peer-cert-allowed-cn') }]);
+    };
+    await vi.waitFor(check, { ...patience, timeout: 30_000 }).finally(() => channel.close());
   });
 });
 

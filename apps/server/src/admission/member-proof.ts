@@ -21,7 +21,7 @@ export interface MemberProofOptions {
 }
 
 /** Not 403, which a peer takes for its removal. */
-const unauthorized = 401;
+export const unauthorized = 401;
 
 /** The shortest time between two rounds of asking the others for their members, in milliseconds. */
 const askMsMin = 1_000;

@@ -2,6 +2,7 @@ import type { TlsConnectOptions } from '@quorate/certificates';
 import { lookUpHost } from '@quorate/discovery/internal';
 import { type HttpPeerTransport, PeerClient, type PeerError, PeerHttp } from '@quorate/peer';
 import { hexId } from '@quorate/protocol';
+import { unauthorized } from '../admission/member-proof.ts';
 import type { StartProblem } from './start-check.ts';
 
 /** Time for a connection, its handshake and one request, in milliseconds. */
@@ -27,12 +28,20 @@ export async function checkPeers(
     localAddress,
     ...(tls && { tls: () => tls }),
   });
+  const peers = new PeerClient(http);
+  // A peer lists its members also for a certificate that it takes for a client's, and refuses the other routes.
+  const refusalAt = (urls: readonly string[]) =>
+    peers.gateway(urls, responseMsMax).then(
+      () => false as const,
+      ({ status, message }: PeerError) => status === unauthorized && message,
+    );
   const check = async (id: bigint): Promise<StartProblem[]> => {
     const sinceMs = transport.activeSinceMs(id);
     if (sinceMs === undefined) return [];
     const urls = transport.urlsOf(id) ?? [];
-    const text = await new PeerClient(http).members(urls, responseMsMax).then(
-      ({ clusterId }) => clusterId !== transport.identity.clusterId && `${urls.join(', ')} leads to another cluster`,
+    const text = await peers.members(urls, responseMsMax).then(
+      ({ clusterId }) =>
+        clusterId === transport.identity.clusterId ? refusalAt(urls) : `${urls.join(', ')} leads to another cluster`,
       ({ message }: PeerError) => message,
     );
     return text && transport.activeSinceMs(id) === sinceMs ? [{ check: 'peers', peerId: hexId(id), text }] : [];
