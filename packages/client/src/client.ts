@@ -4,6 +4,7 @@ import { createAuth } from './auth/create-auth.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { createCluster } from './cluster/create-cluster.ts';
 import type { CallOptions } from './connection/call-options.ts';
+import { withUsedTls } from './connection/check-options.ts';
 import type { ClientOptions } from './connection/client-options.ts';
 import { type Connection, createConnection, syncEndpoints } from './connection/connect.ts';
 import { remoteKv } from './kv/kv-calls.ts';
@@ -41,7 +42,7 @@ export class EtcdClient extends RemoteStore implements AsyncDisposable {
     if (typeof Promise.withResolvers !== 'function') {
       throw new Error(`@quorate/client needs Node.js 22.15 or newer, and this is ${process.version}`);
     }
-    const connection = isConnection(options) ? options : createConnection(options);
+    const connection = isConnection(options) ? options : createConnection(withUsedTls(options));
     const { transport } = connection;
     const { clock, random } = transport.runtime;
     const { closed, connectTimeoutMs } = transport;

@@ -69,7 +69,7 @@ describe('with one authority for both ports, and users', () => {
   it('the peer port refuses clients, and members of etcd and newer members get in', async ({ expect }) => {
     using authority = new Authority();
     const root = authority.issue('root');
-    // Only their hosts show that these are members.
+    // Only their peer URLs show that these are the certificates of members.
     const options = (name: string) => optionsOf(authority.issue(`certificate-${name}`));
     await using cluster = await Cluster.start([options('a'), options('b'), { ...options('c'), kind: 'etcd' }]);
     const [first, second, etcd] = cluster.members as [MemberProcess, MemberProcess, MemberProcess];
@@ -77,7 +77,7 @@ describe('with one authority for both ports, and users', () => {
     for (const words of withUsers) await ctl(words);
     const headers = await posingAs(second, first, ctl);
     const paths = ['/members/database/0', `/raft/stream/message/${headers['X-Server-From']}`, '/raft/probing'];
-    for (const client of [authority.issue('rita'), authority.issue('rita', ''), authority.issue('nobody', '')]) {
+    for (const client of [authority.issue('rita'), authority.issue('rita', ''), authority.issue('deleted')]) {
       for (const path of paths) expect(await statusOf(first.peerUrl + path, headers, client), path).toBe(401);
       expect(await statusOf(`${first.peerUrl}/raft`, headers, client, 'POST')).toBe(401);
     }
@@ -113,10 +113,16 @@ describe('with one authority for both ports, and users', () => {
     expect(await ctlOf(second, root)('get red/a --print-value-only')).toBe('2\n');
   });
 
-  it('the start check finds a member whose certificate has become that of a user', async ({ expect }) => {
+  it('the start check finds a member that the others take for a client', async ({ expect }) => {
     using authority = new Authority();
     const root = authority.issue('root');
-    await using cluster = await Cluster.start([optionsOf(authority.issue('rita')), optionsOf(authority.issue('m2'))]);
+    const { cert, key } = authority.issue('caller');
+    const { flags = [], ...options } = optionsOf(authority.issue('m1'));
+    const calling = {
+      ...options,
+      flags: [...flags, `--peer-client-cert-file=${cert}`, `--peer-client-key-file=${key}`],
+    };
+    await using cluster = await Cluster.start([calling, optionsOf(authority.issue('m2'))]);
     const [first] = cluster.members as [MemberProcess];
     for (const words of withUsers) await ctlOf(first, root)(words);
     const { CheckStart } = services['quoratepb.Support'];
@@ -188,8 +194,17 @@ it('--check-config tells beside a running member whether it could start with oth
   expect(check(...secure, `--key-file=${key}`, '--client-cert-auth', `--trusted-ca-file=${ca}`)).toMatch(/^0 /);
   expect(check(...secure, `--key-file=${key}`, '--client-cert-auth')).toMatch(/^1 configuration: .*public authority/);
   expect(check(...secure, `--key-file=${authority.issue('other').key}`)).toMatch(/^1 certificates: .*does not match/);
-  expect(check(`--config-file=${file}`, '--client-cert-auth')).toMatch(/^1 configuration: .*move it into/);
+  expect(check(`--config-file=${file}`, '--client-cert-auth')).toMatch(
+    /^1 warning: ignored flags.*\nconfiguration: .*move it into/,
+  );
   expect(check('--listen-client-urls=http://192.0.2.1:2379')).toMatch(/^1 addresses: /);
   expect(check('--audit-log=/nowhere/audit.jsonl')).toMatch(/^1 files: /);
+  expect(check('--backup-to=relative')).toMatch(/^1 configuration: .*absolute path/);
+  expect(check(`--data-dir=${file}`)).toMatch(/^1 configuration: .*not a directory/);
+  const founders = '--initial-cluster=other=http://127.0.0.1:1';
+  expect(check(founders)).toMatch(/^0 /);
+  expect(check(founders, `--data-dir=${file}.new`)).toMatch(/^1 configuration: couldn't find local name/);
+  writeFileSync(file, 'datadir: data\n');
+  expect(check(`--config-file=${file}`)).toMatch(/^1 configuration: unknown key datadir/);
   expect(member.isRunning).toBe(true);
 });

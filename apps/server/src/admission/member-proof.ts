@@ -1,6 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { listsHost } from '@quorate/certificates';
+import type { PeerCertificate } from 'node:tls';
 import { commonNameOf, type PacedSocket } from '@quorate/grpc-server';
 import { verifiedCertificate } from '@quorate/grpc-server/internal';
 import type { ClusterMember, MemberState } from '@quorate/member';
@@ -9,30 +9,37 @@ import type { Clock } from '@quorate/ports';
 
 type NamedMember = Pick<ClusterMember, 'name' | 'peerUrls'>;
 
+/** What has come from a member's peer URL. */
+export interface MemberAnswer {
+  readonly certificate: PeerCertificate | undefined;
+  readonly members: readonly NamedMember[];
+}
+
 export interface MemberProofOptions {
+  /** Those in `--initial-cluster`, which may have newer addresses than the stored ones. */
+  readonly named: readonly NamedMember[];
   readonly state: Pick<MemberState, 'auth' | 'membership'>;
   readonly clock: Pick<Clock, 'monotonicMs'>;
   /** Whether the peer port may have accepted this certificate merely because it is a client's. */
   mayBeOfClient(certificate: X509Certificate): boolean;
   /** The common name that this member shows to its peers. */
   ownName(): string | undefined;
-  /** The members as the member at these URLs lists them. */
-  membersAt(peerUrls: readonly string[]): Promise<readonly NamedMember[]>;
+  ask(peerUrls: readonly string[]): Promise<MemberAnswer>;
 }
 
 /** Not 403, which a peer takes for its removal. */
 export const unauthorized = 401;
 
-/** The shortest time between two rounds of asking the others for their members, in milliseconds. */
-const askMsMin = 1_000;
+/** The shortest time between two rounds of asking the members, in milliseconds. */
+const askMsMin = 500;
 
 /** Tells members from clients at the peer port, where one authority may have signed the certificates of both. */
 export class MemberProof {
   readonly #options: MemberProofOptions;
   /** Each connection has an object of its own. */
   readonly #proven = new WeakSet<X509Certificate>();
-  /** A member that lags does not know those who have joined since, and one of them may lead. */
-  readonly #listedByOthers = new Map<bigint, readonly NamedMember[]>();
+  /** By peer URLs. A member that lags learns from the lists who has joined since, and one of those may lead. */
+  readonly #answers = new Map<string, MemberAnswer>();
   #askedMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: MemberProofOptions) {
@@ -49,40 +56,52 @@ export class MemberProof {
 
   /** Throws a `PeerRequestError` if users are on, and the request comes with a certificate that is only a client's. */
   requireNoClient(request: IncomingMessage): void {
-    if (!this.#options.state.auth.isEnabled || !certificateOf(request) || this.isOfMember(request)) return;
+    if (!certificateOf(request) || this.isOfMember(request)) return;
+    // Also without users, so that nobody is refused when they are switched on.
     this.#askOthers();
+    if (!this.#options.state.auth.isEnabled) return;
     throw new PeerRequestError(
       unauthorized,
-      'authentication is on and clients have certificates of the same authority, so a peer certificate must have the ' +
-        'name or the peer host of a member; or list the allowed ones in --peer-cert-allowed-cn on all members',
+      'authentication is on and clients have certificates of the same authority, so a peer must show the certificate ' +
+        "of its peer URL, or one with a member's name; or list the allowed ones in --peer-cert-allowed-cn on all members",
     );
   }
 
   #proves(certificate: X509Certificate): boolean {
-    const { state, mayBeOfClient, ownName } = this.#options;
+    const { mayBeOfClient, ownName } = this.#options;
     if (!mayBeOfClient(certificate)) return true;
-    const name = commonNameOf(certificate.toLegacyObject()) ?? '';
-    const members = [...state.membership.list(), ...[...this.#listedByOthers.values()].flat()];
-    const hosts = members.flatMap(({ peerUrls }) => peerUrls.map((url) => URL.parse(url)?.hostname ?? ''));
-    if (name !== '' && [ownName(), ...members.map((each) => each.name), ...hosts].includes(name)) return true;
-    // A user's program may run on a member's machine, and have a certificate for it.
-    const isRestricted = state.auth.administratorError({ name, revision: 0 })?.code === 'permission-denied';
-    return !isRestricted && hosts.some((host) => listsHost(certificate, host.replace(/^\[|\]$/g, '')));
+    const shown = certificate.toLegacyObject();
+    const name = commonNameOf(shown);
+    if (name && (name === ownName() || this.#members().some((each) => each.name === name))) return true;
+    // Its hosts alone prove nothing, because a user's program may run on a member's machine.
+    return [...this.#answers.values()].some(
+      (each) => each.certificate && holderOf(each.certificate) === holderOf(shown),
+    );
+  }
+
+  #members(): NamedMember[] {
+    const { state, named } = this.#options;
+    return [...state.membership.list(), ...named, ...[...this.#answers.values()].flatMap(({ members }) => members)];
   }
 
   /** A peer that is refused tries again, so nothing waits for this. */
   #askOthers(): void {
-    const { state, clock, membersAt } = this.#options;
+    const { clock, ask } = this.#options;
     if (clock.monotonicMs() < this.#askedMs + askMsMin) return;
     this.#askedMs = clock.monotonicMs();
-    for (const id of this.#listedByOthers.keys()) if (!state.membership.get(id)) this.#listedByOthers.delete(id);
-    for (const { id, peerUrls } of state.membership.list()) {
-      membersAt(peerUrls).then(
-        (listed) => this.#listedByOthers.set(id, listed),
-        () => this.#listedByOthers.delete(id),
+    const wanted = new Map(this.#members().map(({ peerUrls }) => [peerUrls.join(), peerUrls]));
+    for (const urls of this.#answers.keys()) if (!wanted.has(urls)) this.#answers.delete(urls);
+    for (const [urls, peerUrls] of wanted) {
+      void ask(peerUrls).then(({ certificate = this.#answers.get(urls)?.certificate, members }) =>
+        this.#answers.set(urls, { certificate, members }),
       );
     }
   }
+}
+
+/** What a renewal leaves as it is. */
+function holderOf({ subject, subjectaltname }: PeerCertificate): string {
+  return JSON.stringify([subject, subjectaltname]);
 }
 
 /** The certificate that the peer port has verified. */

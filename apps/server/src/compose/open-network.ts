@@ -1,12 +1,13 @@
 import { adviceOf } from '@quorate/diagnosis/internal/conditions';
 import { lookUpHost } from '@quorate/discovery/internal';
-import { announcedEntryKinds, decodeMembers, type Member, type MemberState } from '@quorate/member';
+import { announcedEntryKinds, type Member, type MemberState } from '@quorate/member';
 import type { Network, Services } from '@quorate/member/internal';
 import { HttpPeerTransport, PeerClient, PeerHttp } from '@quorate/peer';
 import { type Clock, type Disk, type Failpoints, pause, silentLogger } from '@quorate/ports';
 import { clusterVersionMin, etcdVersion, hexId } from '@quorate/protocol';
 import type { Sharing } from '@quorate/sharing';
 import { hasWal } from '@quorate/wal';
+import { askMember } from '../admission/ask-member.ts';
 import { ownHostsOf } from '../admission/browser-check.ts';
 import { MemberProof } from '../admission/member-proof.ts';
 import { urlTexts } from '../config/etcd-url.ts';
@@ -40,9 +41,6 @@ import { reportStart } from './report-start.ts';
 
 /** Time from binding the peer port until the members of a running cluster have called, in milliseconds: three tries. */
 const callsMs = 350;
-
-/** Time for a member to list the others, in milliseconds. */
-const listMsMax = 3_000;
 
 interface Surroundings {
   readonly clock: Clock;
@@ -90,12 +88,9 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
   const calledByMs = clock.monotonicMs() + callsMs;
   memory.start();
   const { peerDialer } = tls;
-  const http = new PeerHttp({
-    clock,
-    lookup: lookUpHost,
-    localAddress: peerLocalAddress(config, log.named('compose/peer-local-address.ts')),
-    ...(peerDialer ? { tls: () => peerDialer.peerOptions() } : {}),
-  });
+  const localAddress = peerLocalAddress(config, log.named('compose/peer-local-address.ts'));
+  const dialing = { clock, lookup: lookUpHost, localAddress };
+  const http = new PeerHttp({ ...dialing, ...(peerDialer ? { tls: () => peerDialer.peerOptions() } : {}) });
   const peerUrls = urlTexts(config.initialAdvertisePeerUrls);
   const self = { serverVersion: etcdVersion, minClusterVersion: clusterVersionMin, peerUrls };
   /** Set when the member has opened its files. */
@@ -167,7 +162,8 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
         clock,
         mayBeOfClient: (certificate) => tls.mayBeOfClient(certificate),
         ownName: () => tls.peerDialer?.commonName,
-        membersAt: async (urls) => decodeMembers((await peers.members(urls, listMsMax)).members),
+        named: [...config.initialCluster].map(([name, urls]) => ({ name, peerUrls: urlTexts(urls) })),
+        ask: (urls) => askMember(urls, dialing, peerDialer),
       });
       peerSide.serve(
         transport,

@@ -70,6 +70,11 @@ class FileReader {
           'invalid',
           `unknown key ${path} in the configuration file; without it, the member would be less protected than you asked. Write ${meaning.meant}`,
         );
+      } else if (meaning.is === 'misspelt-directory' && isSet(value)) {
+        throw new ConfigError(
+          'invalid',
+          `unknown key ${path} in the configuration file. Write ${meaning.meant}; if the member has run like this, first move its files there from the default directory`,
+        );
       } else if (meaning.is !== 'ignored' && !this.#anchored.has(value)) {
         this.notices.push({
           level: 'warn',

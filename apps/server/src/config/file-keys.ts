@@ -76,7 +76,7 @@ export type FileKey =
   | { readonly is: 'former'; readonly former: FormerFlag }
   | { readonly is: 'ignored' }
   /** `meant` is the key that the user probably means; without it, the port could be open to everybody. */
-  | { readonly is: 'misspelt-access-rule'; readonly meant: string }
+  | { readonly is: 'misspelt-access-rule' | 'misspelt-directory'; readonly meant: string }
   | { readonly is: 'unknown'; readonly meant: string | undefined };
 
 /** Finds the meaning of a key. As in etcd, upper and lower case are the same. */
@@ -96,6 +96,7 @@ export function fileKey(section: string, typed: string): FileKey {
   const former = formerFlags.get(key);
   if (former !== undefined) return { is: 'former', former };
   const flag = similarFlag(key);
+  if (flag === 'data-dir' || flag === 'wal-dir') return { is: 'misspelt-directory', meant: flag };
   if (flag && protectingFlags.has(flag)) return { is: 'misspelt-access-rule', meant: pathOfFlag(flag) };
   const similar = closestName(key, transportSections);
   return similar.likeness > 0.8

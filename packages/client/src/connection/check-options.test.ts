@@ -22,6 +22,7 @@ describe('wrong client options are rejected with the reason', () => {
     [{ endpoints: 'localhost' }, '"localhost" is not a valid endpoint: write http://host:port'],
     [{ endpoints, callTimeoutMs: '500' }, 'callTimeoutMs must be a number, got the string "500"'],
     [{ endpoints, auth: {} }, 'the client has no option "auth". Its options are endpoints, tls, credentials'],
+    [{ endpoints, tls: {} }, 'tls has no effect on endpoints with http://'],
     [{ endpoints, tls: true }, 'tls must be an object, got the boolean true'],
     [{ endpoints, credentials: 'root:secret' }, 'credentials must be an object, got the string "…"'],
     [{ endpoints: 'https://root:secret@a:1' }, '"https://…@a:1" is not a valid endpoint: it must not contain a user'],

@@ -46,6 +46,12 @@ export function checkOptions(options: ClientOptions): readonly string[] {
   return endpoints;
 }
 
+/** Throws if TLS is asked for, and every endpoint turns it off. The command line ignores that, as etcd's does. */
+export function withUsedTls(options: ClientOptions): ClientOptions {
+  if (!checkOptions(options).every((endpoint) => /^http:/i.test(endpoint)) || options.tls === undefined) return options;
+  throw invalidArgument('the option tls has no effect on endpoints with http://; write https://, or remove it');
+}
+
 function endpointsOf(options: ClientOptions): readonly string[] {
   const names = listOf(options).flatMap((given) => (/^unixs?:/i.test(given) ? [given] : splitEndpoints(given)));
   if (names.length === 0) throw invalidArgument(`the client needs at least one endpoint, e.g. ${example}`);

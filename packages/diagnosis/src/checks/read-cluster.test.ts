@@ -23,6 +23,11 @@ async function findingsWith(changes: Readonly<Record<string, object>>, metrics =
   return findingsOf(await readCluster(source), () => undefined);
 }
 
+it('the list of a proxy is not taken for a cluster', async () => {
+  const members = [{ name: 'proxy', clientURLs: ['127.0.0.1:23790'] }];
+  await expect(findingsWith({ 'cluster/member/list': { members } })).rejects.toThrow('is a gRPC proxy');
+});
+
 async function problemsWith(changes: Readonly<Record<string, object>>, metrics = '', withNotes = false) {
   const findings = await findingsWith(changes, metrics);
   return findings.filter(({ level }) => withNotes || level !== 'note').map(({ level, text }) => `${level}: ${text}`);

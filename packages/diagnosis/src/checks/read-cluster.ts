@@ -58,6 +58,9 @@ interface StatusJson {
  */
 export async function readCluster(source: ClusterSource, earlier?: ClusterView): Promise<ClusterView> {
   const list = await source.call<ListJson>('cluster/member/list', {});
+  if (list.members?.length && list.members.every(({ ID = '0' }) => ID === '0')) {
+    throw new Error('the endpoint is a gRPC proxy, which hides the members; give the endpoint of a member');
+  }
   const isWatching = earlier !== undefined;
   const view = await readMembers(source, list, [], isWatching);
   // Their terms, indexes and lists have spoilt the reading.

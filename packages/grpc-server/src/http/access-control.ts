@@ -125,12 +125,12 @@ function corsHeaders(origin: string): Record<string, string> {
  */
 function unknownHost(header: string, isPage = false): HttpResponse {
   const host = hostName(header);
-  const forPages = `That list must name every host that clients use. To allow only this page:\n  --cors ${shellWord(`http://${header}`)}\n`;
+  const page = `this page allowed:\n  --cors ${shellWord(`http://${header}`)}\nor with a list of every host that clients and health checks use, such as`;
   const name = JSON.stringify(host);
   return plainText(
     421,
     `The host ${name} of this request is not one that the server accepts without TLS, which guards against\n` +
-      `"DNS rebinding" (CVE-2018-5702). Use TLS, or start the server with this host allowed:\n` +
-      `  etcd --host-whitelist ${shellWord(host)}\n${isPage ? forPages : ''}`,
+      `"DNS rebinding" (CVE-2018-5702). Use TLS, or start the server with ${isPage ? page : 'this host allowed'}:\n` +
+      `  etcd --host-whitelist ${shellWord(host)}\n`,
   );
 }

@@ -55,7 +55,8 @@ export async function planRenaming(
     const refusal = await writeRefusal(names, signal);
     if (refusal !== undefined) throw new Error(refusal);
     const taken = (await gatewayStore(signal).read(names)).find((stored) => stored !== undefined);
-    if (taken !== undefined) throw new Error(`${keyText(taken.key)} exists. Choose another name, or delete it first.`);
+    if (taken !== undefined)
+      throw new Error(`The key ${keyText(taken.key)} exists. Choose another name, or delete it first.`);
     for (const { key } of batch.slice(0, shownMax - lines.length))
       lines.push(`${keyText(key)} → ${keyText(naming(key))}`);
     transactions++;
