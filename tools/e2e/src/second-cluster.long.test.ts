@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { it } from 'vitest';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
+import { Cluster } from './process/cluster.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { inRepository } from './programs/repository.ts';
 
@@ -77,6 +78,54 @@ it.concurrent('the only member does not give out the revisions again that a copy
   only.restart(only.kind, ['--force-new-cluster']);
   await only.ready();
   expect(await put('after')).toBeGreaterThan(lost);
+});
+
+it.concurrent('a forced member does not start again beside those that it left behind', async ({ expect }) => {
+  await using cluster = await Cluster.start([{}, {}, {}]);
+  const [forced, ...others] = cluster.members as [MemberProcess, MemberProcess, MemberProcess];
+  const force = ['--force-new-cluster'];
+  await Promise.all(cluster.members.map((member) => member.stop('SIGKILL')));
+  forced.restart(forced.kind, force);
+  await forced.ready();
+  await etcdctl(forced, 'put', 'k', 'forced');
+  await forced.stop();
+  for (const other of others) other.restart();
+  await Promise.all(others.map((other) => other.ready()));
+  for (const flags of [[], force]) {
+    forced.restart(forced.kind, flags);
+    await expect(forced.ready()).rejects.toThrow('has a quorum without');
+  }
+  await Promise.all(others.map((other) => other.stop()));
+  forced.restart();
+  await forced.ready();
+  expect(await etcdctl(forced, 'get', 'k', '--print-value-only')).toBe('forced\n');
+});
+
+it.concurrent('a flag that was left in place does not force a restored member out of its cluster', async ({
+  expect,
+}) => {
+  await using pair = await grown();
+  const { first } = pair;
+  const file = join(first.folder, 'snapshot.db');
+  await etcdctl(first, 'snapshot', 'save', file);
+  await first.stop();
+  await quoratectl('snapshot', 'restore', file, '--member=m1', `--data-dir=${first.dataDir}`);
+  first.restart(first.kind, ['--force-new-cluster']);
+  await expect(first.ready()).rejects.toThrow('was just restored with others');
+});
+
+it.concurrent('of two restores, the one that starts later has the later revisions', async ({ expect }) => {
+  await using only = await MemberProcess.single();
+  const file = join(only.folder, 'snapshot.db');
+  await etcdctl(only, 'snapshot', 'save', file);
+  const directories = ['earlier', 'later'].map((name) => join(only.folder, name));
+  for (const each of directories) await quoratectl('snapshot', 'restore', file, ...only.restoreFlags([only], each));
+  const revisions: number[] = [];
+  for (const each of directories.toReversed()) {
+    await restart(only, `--data-dir=${each}`);
+    revisions.push(JSON.parse(await etcdctl(only, 'put', 'k', 'v', '-wjson')).header.revision);
+  }
+  expect(revisions[1]).toBeGreaterThan(revisions[0] as number);
 });
 
 it.concurrent('a founder that lost its disk stops when a former peer calls, until the operator decides', async ({

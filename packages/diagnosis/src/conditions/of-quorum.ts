@@ -51,7 +51,8 @@ export const ofQuorum = {
         'No survivor has data that can be trusted. Only if the other data is lost for good, stop all members and restore a snapshot on each, which loses the writes since it was saved.',
       'stop-all':
         'Save these steps, which cannot be shown again. Stop {member} and copy its data directory. Make sure that nothing runs or restarts on the data of {others}, or there will be two clusters.',
-      force: 'Start {member} with this flag added, or with `force-new-cluster: true` in its --config-file.',
+      force:
+        'Start {member} with this flag added, or with `force-new-cluster: true` in its --config-file. If it has the flag already, first start it once without.',
       'etcd-learner': 'Use Quorate for this, because etcd crashes if it is forced on a learner.',
       'force-once': 'Once it serves, remove the flag and restart it.',
       'add-again': 'Add {member} again:',
@@ -260,14 +261,18 @@ export const ofQuorum = {
         'To keep this data instead, stop that cluster, and start this member again. If it has no quorum then, or still refuses, start it once with --force-new-cluster.',
       'restored-alone':
         'To restore all members, stop them, and run `{command}` on each, with its own name and directory. To go on with this one alone, stop the others, and let --initial-cluster name only this member.',
+      'forced-after-restore':
+        'Remove --force-new-cluster. For a cluster of this member alone, restore it with an --initial-cluster that names only itself.',
+      'left-behind':
+        'Compare the two, and delete no data. To keep this one, stop the other members, and start it again. To join them, move {directory} aside, run `quoratectl member replace` with its name against them, and start it with the flags that this prints.',
       'short-copy':
         'If you have the complete files, put those in its place. To go on without these writes, start it once with --force-new-cluster.',
       'restored-for-other':
-        'Each member needs a restore of its own. Run `{command}` here, with the same file and other options as for the others.',
+        'Each member needs a restore of its own. Move this directory aside, and run `{command}` here, with the same file and other options as for the others.',
       'others-files':
         'Start it with its own data directory. If that is lost, move {directory} aside, and run `quoratectl member replace {name}`.',
       forced:
-        'To rejoin that cluster, remove --force-new-cluster. To give up its writes, stop its members, and start this one again.',
+        'To rejoin that cluster, remove --force-new-cluster; if that was forced too, add this member to it anew. To give up its writes, stop its members, and start this one again.',
       backups:
         'If the disk is only not mounted, mount it. Otherwise restore the data with `{command}`. To begin empty, choose another --backup-to.',
       mismatch:

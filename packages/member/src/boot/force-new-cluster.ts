@@ -6,6 +6,7 @@ import {
   ConfChangeType,
   Entry,
   EntryType,
+  foundingTerm,
   type HardState,
   hexId,
   RevisionRaiseRequest,
@@ -16,7 +17,7 @@ import { Membership, membershipChangeOf } from '../state/cluster/membership.ts';
 import { wrapRequest } from '../state/entry/request-envelope.ts';
 import { FatalMemberError, MemberError } from '../state/member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
-import type { BootedLog, MemberFiles } from './boot-log.ts';
+import { type BootedLog, isUnused, type MemberFiles } from './boot-log.ts';
 import type { BootOptions } from './boot-options.ts';
 import type { PeerAddress } from './join/joiner.ts';
 import { originOf } from './settle-origin.ts';
@@ -43,8 +44,16 @@ export async function forceNewCluster(
   const lastIndex = log.snapshot.index + log.entries.length;
   const membership = membershipAtEnd(log, state, options);
   const changes = changesToBeAlone(log.memberId, membership, options);
-  const formerPeers = formerPeersOf(log.memberId, membership, options);
-  await requireNoQuorum(formerPeers, options);
+  if (isUnused(log) && log.snapshot.term === foundingTerm && changes.length > 0) {
+    const found = 'cannot force a new cluster: this member was just restored with others, and would remove them';
+    throw new FatalMemberError(`${found}. ${adviceOf('two-clusters/forced-after-restore')}`);
+  }
+  const formerPeers = formerPeersOf(files, membership, options);
+  const urls = await urlsWithQuorum(formerPeers, options);
+  if (urls) {
+    const found = `cannot force a new cluster: the member at ${urls} has a quorum without this one, whose data is unchanged`;
+    throw new FatalMemberError(`${found}. ${adviceOf('two-clusters/forced')}`);
+  }
   const { term } = log.hardState;
   // The raise comes first, so that no crash leaves the member alone without it.
   const added = [
@@ -55,7 +64,8 @@ export async function forceNewCluster(
   await log.wal.append(hardState, added);
   // After a crash before this, the flag has not been noted either, and the next start forces again.
   const id = Buffer.from(options.random.bytes(8)).toString('hex');
-  await recovery.note({ origin: { kind: 'forced', data: originOf(files).data, id } });
+  const leftBehind = Object.fromEntries(formerPeers.map((peer) => [hexId(peer.id), peer.urls]));
+  await recovery.note({ origin: { kind: 'forced', data: originOf(files).data, id }, leftBehind });
   const removed = membership.list().length - 1;
   options.logger.warn('forced a new cluster of this member alone', { removed, commit: lastIndex });
   return { hardState, entries: [...log.entries, ...added], formerPeers };
@@ -80,19 +90,48 @@ function raiseAfter({ entries }: BootedLog, { store }: MemberState, { clock }: B
   return { type: EntryType.EntryNormal, data: wrapRequest('revisionRaise', raw, 0, 0, nobody) };
 }
 
-/** None for a clone: one that advertises other peer URLs takes nobody's place, and leaves the original alone. */
-function formerPeersOf(ownId: bigint, membership: Membership, { joiner }: BootOptions): PeerAddress[] {
-  if (!membership.get(ownId)?.peerUrls.some((url) => joiner?.peerUrls.includes(url))) return [];
-  return membership.list().flatMap(({ id, peerUrls }) => (id === ownId ? [] : [{ id, urls: peerUrls }]));
+/**
+ * For a start without the flag. A member that is still alone since a forced start needs no vote, so nothing else would
+ * keep it from serving beside those that it left behind. Resolves with them, or rejects if they have a quorum again.
+ */
+export async function checkLeftBehind(files: MemberFiles, state: MemberState, options: BootOptions) {
+  const { log, recovery } = files;
+  if (!recovery.notes.leftBehind) return [];
+  const membership = membershipAtEnd(log, state, options);
+  if (membership.voters().length > 1) return recovery.note({ leftBehind: undefined }).then(() => []);
+  // Their machines may have joined an unrelated cluster since.
+  const isRelated = async ({ id, urls }: PeerAddress) => {
+    const view = await options.joiner?.peers.view(urls, quorumTimeoutMs).catch(() => undefined);
+    return !membership.get(id) && typeof view === 'object' && view.clusterId === log.clusterId;
+  };
+  const removed = formerPeersOf(files, membership, options);
+  const related = await Promise.all(removed.map(isRelated));
+  const formerPeers = removed.filter((_, at) => related[at]);
+  const urls = await urlsWithQuorum(formerPeers, options);
+  if (urls === undefined) return formerPeers;
+  const found = `this member was forced into a cluster of its own, but the member at ${urls} has a quorum without it`;
+  const advice = adviceOf({ key: 'two-clusters/left-behind', directory: options.dataDirectory });
+  throw new FatalMemberError(`${found}, so both would take writes. ${advice}`);
 }
 
-async function requireNoQuorum(formerPeers: readonly PeerAddress[], { joiner }: BootOptions): Promise<void> {
-  if (!joiner) return;
-  const asked = formerPeers.map(({ urls }) => joiner.peers.catchUp(urls, quorumTimeoutMs).then(() => urls));
-  const urls = await Promise.any(asked).catch(() => undefined);
-  if (urls === undefined) return;
-  const found = `cannot force a new cluster: the member at ${urls} has a quorum without this one, whose data is unchanged`;
-  throw new FatalMemberError(`${found}. ${adviceOf('two-clusters/forced')}`);
+/**
+ * The other members, and those that an earlier forced start has removed. None for a clone: one that advertises other
+ * peer URLs takes nobody's place, and leaves the original alone.
+ */
+function formerPeersOf({ log, recovery }: MemberFiles, membership: Membership, { joiner }: BootOptions): PeerAddress[] {
+  if (!membership.get(log.memberId)?.peerUrls.some((url) => joiner?.peerUrls.includes(url))) return [];
+  const others = membership.list().flatMap(({ id, peerUrls }) => (id === log.memberId ? [] : [{ id, urls: peerUrls }]));
+  const removed = Object.entries(recovery.notes.leftBehind ?? {}).map(([id, urls]) => ({
+    id: BigInt(`0x${id}`),
+    urls,
+  }));
+  return [...others, ...removed.filter(({ urls }) => !others.some((other) => `${other.urls}` === `${urls}`))];
+}
+
+async function urlsWithQuorum(peers: readonly PeerAddress[], { joiner }: BootOptions) {
+  if (!joiner) return undefined;
+  const asked = peers.map(({ urls }) => joiner.peers.catchUp(urls, quorumTimeoutMs).then(() => urls));
+  return Promise.any(asked).catch(() => undefined);
 }
 
 /** The members once all entries of the log are applied. */

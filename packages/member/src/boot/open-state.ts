@@ -8,7 +8,7 @@ import type { BootedLog, MemberFiles } from './boot-log.ts';
 import { bootMembers } from './boot-members.ts';
 import type { BootOptions } from './boot-options.ts';
 import type { Found } from './decide.ts';
-import { forceNewCluster } from './force-new-cluster.ts';
+import { checkLeftBehind, forceNewCluster } from './force-new-cluster.ts';
 import type { PeerAddress } from './join/joiner.ts';
 import { completeOldRestore, contradiction } from './matching-files.ts';
 import { settleOrigin } from './settle-origin.ts';
@@ -42,7 +42,8 @@ export async function openState(options: BootOptions, files: MemberFiles, delega
     await settleOrigin(options, files, state);
     const forced = options.forceNewCluster && isRestart ? await forceNewCluster(files, state, options) : undefined;
     const storage = raftStorage({ ...log, ...forced }, state);
-    const [{ bootstrap }, formerPeers] = [options, forced?.formerPeers ?? []];
+    const { bootstrap } = options;
+    const formerPeers = forced?.formerPeers ?? (await checkLeftBehind(files, state, options));
     return { booted: { layout, log, recovery, isRestart, bootstrap, state, storage, demotedIds, formerPeers } };
   } catch (error) {
     await state?.close().catch(() => {});

@@ -36,7 +36,8 @@ it('each note has one owner, and only the start and the guard of the log report 
   const writersOf = (notes: string) => filesWith(new RegExp(`\\.note\\([^;]*\\b(${notes})\\b`));
   expect(writersOf('replacing')).toEqual(['boot/recovery-state.ts']);
   expect(writersOf('disputed')).toEqual(['tasks/comparison/disputes.ts']);
-  expect(writersOf('yielded')).toEqual(['tasks/before-serving/origin-check.ts']);
+  expect(writersOf('yielded')).toEqual(['tasks/before-serving/origin-check.ts', 'tasks/before-serving/own-backups.ts']);
+  expect(writersOf('leftBehind')).toEqual(['boot/force-new-cluster.ts']);
   expect(writersOf('hadForceFlag')).toEqual(['assembly/start-member.ts']);
   expect(writersOf('updatedTo')).toEqual(['tasks/before-serving/peer-url-update.ts']);
   expect(filesWith(/\b(changeDatabase|logAfter|databaseAfter)\(/)).toEqual([

@@ -40,6 +40,8 @@ interface OtherNotes {
   readonly origin?: Origin | undefined;
   /** Why the member has given way to another cluster. It must not start. */
   readonly yielded?: string | undefined;
+  /** The peer URLs of the members that a forced start has removed, by id, until the cluster has another voter. */
+  readonly leftBehind?: Readonly<Record<string, readonly string[]>> | undefined;
   /** Whether its last start had `--force-new-cluster`, which then does nothing more. */
   readonly hadForceFlag?: true | undefined;
   /** The list that `--update-peer-urls` has stored, as JSON. */
@@ -148,6 +150,7 @@ export class RecoveryState {
       acknowledged: undefined,
       origin: undefined,
       yielded: undefined,
+      leftBehind: undefined,
     };
     return this.#store({ ...voided, disputed: undefined, isNew: true, doubt });
   }

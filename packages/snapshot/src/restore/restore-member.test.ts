@@ -69,11 +69,11 @@ beforeEach(async () => {
 
 describe('the revision', () => {
   it.each<[string, Partial<RestoreOptions>, number, boolean, boolean]>([
-    ['of one member is that of the clock', {}, clocked, true, false],
+    ['of one member is that of the clock', {}, clocked, true, true],
     ['of several members jumps, and awaits the clock', { member: 'm1' }, 1e9 + 5, true, true],
     ['stays with 0', { member: 'm1', bumpRevision: 0 }, 5, false, false],
     ['rises by exactly what is asked for', { member: 'm1', bumpRevision: 7 }, 12, true, false],
-    ['is the default with only markCompacted', { markCompacted: true }, clocked, true, false],
+    ['is the default with only markCompacted', { markCompacted: true }, clocked, true, true],
     ['can stay and be compacted', { bumpRevision: 0, markCompacted: true }, 5, true, false],
   ])('%s', async (_, options, to, isCompacted, isAwaited) => {
     const { revisions, walDirectory } = await restore(options);

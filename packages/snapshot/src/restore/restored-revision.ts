@@ -69,7 +69,8 @@ export function raiseRevision(
   const isCompacted = to > latest || (options.markCompacted === true && latest > 0);
   if (to > latest) transaction.createBucketIfMissing('key').put(revisionKey(to, 0), new Uint8Array(0));
   if (isCompacted) transaction.createBucketIfMissing('meta').put(scheduledCompactionKey, revisionKey(to, 0));
-  const awaitsRaise = raise === undefined && !(facts.isAlone && options.nowMs !== undefined);
+  // Also a member that is alone: another restore may be started, and serve, before this one.
+  const awaitsRaise = raise === undefined;
   return { from: Math.max(1, latest), to: Math.max(1, to), isCompacted, awaitsRaise };
 }
 

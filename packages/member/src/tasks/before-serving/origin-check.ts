@@ -113,7 +113,8 @@ export class OriginCheck {
         await this.#periodic.pause(2 * startingMs);
       }
     }
-    if (isForced || (gate.isFresh && gate.origin.kind === 'restored') || this.#survey.hasSeenOther) {
+    const isRestored = gate.isFresh && gate.origin.kind === 'restored';
+    if (isForced || member.formerPeers.length > 0 || isRestored || this.#survey.hasSeenOther) {
       await this.#look(true);
     }
     if (this.#hasYielded || this.#periodic.isStopped) return false;
