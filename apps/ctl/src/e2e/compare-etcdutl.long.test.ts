@@ -94,7 +94,9 @@ describe('as etcdutl', () => {
 
   it.each(['', ' --bump-revision 5', ' --mark-compacted'])('logs that it raises the revision%s', async (flags) => {
     const result = await run('ours', `snapshot restore $FILE --data-dir $DIR-raised-${flags.slice(3, 4)}${flags}`);
-    expect(logged(result)[0]).toMatch(flags.endsWith('5') ? /^Raised .* 21 to 26\./ : /^Raised .* 21 to \d{10,13}\./);
+    expect(logged(result)[0]).toMatch(
+      flags.endsWith('5') ? /^Raised .* 21 to 26\./ : /^Raised .* 21 to \d{10,13}, and/,
+    );
   });
 
   it('rejects an existing directory', async () => {
