@@ -1,5 +1,7 @@
 #!/usr/bin/env node
 
+import type { StartServer } from './process/run-program.ts';
+
 // See process/exit-despite-hung-files.ts.
 if (process.env.QUORATE_EXIT_STATUS) process.exit(Number(process.env.QUORATE_EXIT_STATUS));
 
@@ -46,7 +48,7 @@ if (subCommand === 'gateway') {
 } else {
   const { runProgram } = await import('./process/run-program.ts');
   (await import('./process/exit-despite-hung-files.ts')).exitDespiteHungFiles();
-  await runProgram(async (config, log, configFile) => {
+  const start: StartServer = async (config, log, configFile) => {
     const { serveMember } = await import('./compose/start-member.ts');
     const { endProcess } = await import('./process/end-process.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');
@@ -62,5 +64,6 @@ if (subCommand === 'gateway') {
     });
     tuneCollector(config.memoryLimitBytes, () => hasUpkeep());
     return server;
-  });
+  };
+  await runProgram(start, async (plan) => (await import('./start-check/check-config.ts')).checkConfig(plan));
 }

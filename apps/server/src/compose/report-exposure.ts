@@ -1,7 +1,7 @@
 import type { Logger } from '@quorate/ports';
 import { isReachable } from '../config/etcd-url.ts';
+import { requiresCertificates } from '../config/require-protection.ts';
 import type { ServerConfig } from '../config/server-config.ts';
-import { requiresCertificates } from '../tls/require-protection.ts';
 
 /** Warns if other machines can reach the client URLs without TLS or without authentication. */
 export function reportExposure(config: ServerConfig, isAuthEnabled: boolean, logger: Logger): void {

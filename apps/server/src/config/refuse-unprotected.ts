@@ -1,10 +1,10 @@
-import { admissionFlags } from '../tls/require-protection.ts';
 import { protectingFlags } from './access-flags.ts';
 import type { CommandLine } from './command-line.ts';
 import { ConfigError } from './config-error.ts';
 import { type Environment, environmentName, unquoted } from './environment.ts';
 import { type EtcdUrl, isReachable, isSecure, urlTexts } from './etcd-url.ts';
 import { type FlagName, type FlagValues, flagDefinition, flagNames } from './flags.ts';
+import { admissionFlags } from './require-protection.ts';
 import type { ServerConfig, TransportSecurity } from './server-config.ts';
 
 const isSet = (value: unknown) => (Array.isArray(value) ? value.length > 0 : Boolean(value));

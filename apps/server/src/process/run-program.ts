@@ -18,13 +18,18 @@ import { type RunningServer, serveUntilSignal } from './serve-until-signal.ts';
 /** Starts a member. Resolves as soon as the member can be stopped, which may be before it is ready. */
 export type StartServer = (config: ServerConfig, log: RootLogger, file?: ConfigFile) => Promise<RunningServer>;
 
+/** Does what `--check-config` asks for. */
+type CheckConfig = (
+  plan: Exclude<ProgramPlan, { action: 'print' }>,
+) => Promise<{ stdout: string; stderr: string; exitCode: number }>;
+
 /** Exit status after a failure; the same as after etcd's fatal log lines. */
 export const failedStatus = 1;
 
 const defaultLog: LogSettings = { level: 'info', format: 'json', outputs: ['stderr'], rotation: undefined };
 
 /** Runs the `quorate` process: reads the configuration, opens the log, and runs the member until the end. */
-export async function runProgram(start: StartServer): Promise<void> {
+export async function runProgram(start: StartServer, check: CheckConfig): Promise<void> {
   const words = process.argv.slice(2);
   const planWith = (read: (path: string) => Uint8Array) =>
     readConfig({ words, environment: process.env, readFile: (path) => decodeText(read(path)), versionText });
@@ -35,7 +40,7 @@ export async function runProgram(start: StartServer): Promise<void> {
   });
   if (plan.action === 'print') return await endProgram(plan.exitCode, plan);
   if (plan.isCheck) {
-    const result = await (await import('../start-check/check-config.ts')).checkConfig(plan);
+    const result = await check(plan);
     return await endProgram(result.exitCode, result);
   }
   const log = terminalLog(plan) ?? openLogOrEnd(plan.action === 'serve' ? plan.config.log : defaultLog);

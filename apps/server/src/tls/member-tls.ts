@@ -1,10 +1,10 @@
 import type { X509Certificate } from 'node:crypto';
 import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
+import { admissionFlags, requireProtection } from '../config/require-protection.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import type { ClientTls } from './client-tls.ts';
 import { ExpiryWarnings } from './expiry-warnings.ts';
-import { admissionFlags, requireProtection } from './require-protection.ts';
 import type { ServerTls } from './server-tls.ts';
 import { clientListenerTls, dialerTls, peerListenerTls } from './tls-from-config.ts';
 import type { UsedCertificate } from './tls-material.ts';

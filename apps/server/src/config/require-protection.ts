@@ -1,6 +1,6 @@
-import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
-import type { TransportSecurity } from '../config/server-config.ts';
-import { TlsSetupError } from '../config/tls-setup-error.ts';
+import { type EtcdUrl, isSecure } from './etcd-url.ts';
+import type { TransportSecurity } from './server-config.ts';
+import { TlsSetupError } from './tls-setup-error.ts';
 
 /** The settings that decide who may connect to a listener. */
 export type Admission = Pick<
