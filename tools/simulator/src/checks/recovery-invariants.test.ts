@@ -10,7 +10,7 @@ const sourcesIn = (folder: string) =>
     .join('\n');
 
 const page = read('docs/recovery.md');
-const [member, checks] = [sourcesIn('packages/member/src'), sourcesIn('tools/simulator/src/checks')];
+const [member, checks] = [sourcesIn('packages/member/src'), sourcesIn('tools/simulator/src/{checks,origins}')];
 
 it('the page on recovery has a heading for each invariant', () => {
   expect(Array.from(page.matchAll(/^### (.*)/gm), ([, name]) => name?.toLowerCase())).toEqual(recoveryInvariants);
@@ -18,5 +18,5 @@ it('the page on recovery has a heading for each invariant', () => {
 
 it.each(recoveryInvariants)('members assert "%s", and the simulator checks it', (name) => {
   expect(new RegExp(`assert\\([^;]*'${name}: `).test(member)).toBe(true);
-  expect(new RegExp(`(add|Violation)\\(\\s*'${name}'`).test(checks)).toBe(true);
+  expect(new RegExp(`(add|Violation|fail)\\(\\s*'${name}'`).test(checks)).toBe(true);
 });

@@ -22,6 +22,7 @@ export const recoveryInvariants = [
   'disputed data is kept',
   'disputed data is not served',
   'one cluster per id',
+  'no revision twice',
 ] as const;
 
 /** A fault excuses a member that stops, but never one of these assertions. `text` is an error or a line of the log. */

@@ -96,7 +96,7 @@ export async function checkOrigins(tried: OriginCase, number: number): Promise<v
       const isPreceded = tried.timing === 'apart' && tried.steps[0] !== 'empty';
       if (earlier === '' && isPreceded) throw fail('data never yields to emptiness', `${machine.name} is empty`);
       if (/quoratectl|forced/.test(machine.step) && site.revisionAt(machine.name) <= past.revision) {
-        throw fail('no revision is given out twice', `${machine.name} is at ${site.revisionAt(machine.name)}`);
+        throw fail('no revision twice', `${machine.name} is at ${site.revisionAt(machine.name)}`);
       }
     }
   }

@@ -1,4 +1,4 @@
-import { type Logger, mark } from '@quorate/ports';
+import { assert, type Logger, mark } from '@quorate/ports';
 import {
   AlarmAction,
   type AlarmMember,
@@ -135,6 +135,7 @@ export class Applier {
     const from = state.store.revision;
     if (revision <= from || (!forced && state.membership.list().some(hasRun))) return;
     state.store.raise(revision);
+    assert(state.store.compactRevision > from, 'no revision twice: the history before a raise is compacted');
     const cause = forced ? 'a forced start' : 'a restore';
     logger.info(`raised the revision after ${cause}, and marked the history compacted`, { from, to: revision });
   }
