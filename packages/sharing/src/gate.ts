@@ -32,7 +32,7 @@ interface PermitRequest {
  * so that a client that asks for much does not delay the others. Any value that stands for a client can be an account.
  */
 export class Gate {
-  readonly #options: GateOptions;
+  #options: GateOptions;
   /** In the order in which they came in. */
   readonly #inside = new Set<PermitRequest>();
   /** The first of the first account is next, and then the account moves to the end. */
@@ -44,6 +44,13 @@ export class Gate {
 
   constructor(options: GateOptions) {
     this.#options = options;
+  }
+
+  /** Changes the room inside. Nobody who is inside has to leave. */
+  resize(sizeMax: number): void {
+    this.#options = { ...this.#options, sizeMax };
+    this.#wake();
+    this.#letIn();
   }
 
   /** Calls `begin` when there is room, possibly at once. Leave the place when the work has ended or was given up. */
@@ -150,6 +157,10 @@ export class Gate {
 
   #free(entry: PermitRequest): void {
     this.#size -= entry.size;
+    this.#wake();
+  }
+
+  #wake(): void {
     const [oldest] = this.#inside;
     const hasRoom = this.#size <= this.#options.sizeMax;
     for (const each of hasRoom ? this.#inside : oldest ? [oldest] : []) {

@@ -100,6 +100,10 @@ export class Reads {
     this.#gate = new Gate({ sizeMax: bytesMax });
   }
 
+  resize(bytesMax: number): void {
+    this.#gate.resize(bytesMax);
+  }
+
   /** Calls `step` at once if there is time and room for it. Enough for a short read, which then costs little. */
   tryStep(step: () => boolean, account: Account = this.#anyone): void {
     if (this.#gate.room() === undefined) this.#turns.tryStep({ account, step });

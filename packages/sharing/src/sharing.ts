@@ -36,15 +36,15 @@ export class Sharing {
   readonly unread: UnreadAnswers;
   readonly reads: Reads;
   readonly streams: StreamedReads;
-  /** The memory that the process may use, in bytes. */
-  readonly processBytes: number;
   /** Set while the data takes almost all of it. The member then refuses to store more. */
   isShortOfMemory = false;
   /** Called whenever an answer has grown by a few megabytes, and left as much garbage. */
   onGrowth: (() => void) | undefined = undefined;
+  #processBytes: number;
+  readonly #followers: (() => void)[] = [];
 
   constructor({ clock, processBytes = Number.POSITIVE_INFINITY }: SharingOptions) {
-    this.processBytes = processBytes;
+    this.#processBytes = processBytes;
     this.turns = new Turns(clock);
     this.turnsOfPeers = new Turns(clock);
     this.clients = this.#budget('memory', limits.clients);
@@ -56,6 +56,26 @@ export class Sharing {
     this.unread = new UnreadAnswers(this, setTimer);
     this.streams = new StreamedReads(this, setTimer, this.bytesMax(limits.chunks));
     this.reads = new Reads(this.turns, this.bytesMax(limits.reads), this);
+    this.follow(limits.chunks, (bytes) => this.streams.resize(bytes));
+    this.follow(limits.reads, (bytes) => this.reads.resize(bytes));
+  }
+
+  /** The memory that the process may use, in bytes. */
+  get processBytes(): number {
+    return this.#processBytes;
+  }
+
+  /** Takes note that the process may use more or less memory from now on. Call {@link leaveRoomFor} again. */
+  resize(processBytes: number): void {
+    this.#processBytes = processBytes;
+    for (const follower of this.#followers) follower();
+  }
+
+  /** Calls `set` with the bytes that a limit allows: now, and after every {@link resize}. It is never forgotten. */
+  follow(limit: MemoryLimit, set: (bytesMax: number) => void): void {
+    const follower = () => set(this.bytesMax(limit));
+    this.#followers.push(follower);
+    follower();
   }
 
   /** @deprecated Use `answers`. */
@@ -86,12 +106,14 @@ export class Sharing {
     clients.bytesMax = Math.max(leastBytes, takenBytes, Math.min(leftBytes, this.bytesMax(limits.clients)));
   }
 
-  /** The bytes that a limit allows in this process. */
+  /** The bytes that a limit allows in this process at present. To keep the figure, use {@link follow}. */
   bytesMax(limit: MemoryLimit): number {
     return bytesAllowed(limit, this.processBytes);
   }
 
   #budget(what: string, limit: MemoryLimit, parent?: Budget): Budget {
-    return new Budget({ what, bytesMax: this.bytesMax(limit), ...(parent ? { parent } : {}) });
+    const budget = new Budget({ what, bytesMax: 0, ...(parent ? { parent } : {}) });
+    this.follow(limit, (bytes) => (budget.bytesMax = bytes));
+    return budget;
   }
 }

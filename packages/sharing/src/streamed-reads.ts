@@ -41,6 +41,10 @@ export class StreamedReads {
     this.#gate = new Gate({ sizeMax: bytesMax });
   }
 
+  resize(bytesMax: number): void {
+    this.#gate.resize(bytesMax);
+  }
+
   /** `chunkBytes` is the most memory that one chunk of the response takes. */
   open(account: Account, chunkBytes: number): ChunkReader {
     let permit: Place | undefined;
