@@ -27,7 +27,13 @@ export { services } from './gen/services.ts';
 export { hex16, hexId, parseHexId, parseHexPair } from './hex-id.ts';
 export type { PeerHandler, SnapshotBody } from './interfaces/peer-handler.ts';
 export { unpackEvents } from './interfaces/unpack-events.ts';
-export type { PackedEvents, WatcherOptions, WatchSink, WatchSource } from './interfaces/watch-source.ts';
+export type {
+  PackedEvents,
+  StreamedEvents,
+  WatcherOptions,
+  WatchSink,
+  WatchSource,
+} from './interfaces/watch-source.ts';
 export { isOpenEnd, prefixEnd } from './key-order.ts';
 export { isLocalKind } from './local-message-kinds.ts';
 export { methods } from './methods.ts';

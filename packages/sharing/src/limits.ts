@@ -47,6 +47,7 @@ export const limits = {
   valueCache: memory(8, 3, 'latest values of keys, so that most reads need no page'),
   backups: memory(64, 4, 'the newest changes, until they are backed up; older ones are read from the database'),
   history: memory(64, 3, 'past events that are read at a time for watchers that have to catch up'),
+  keptEvents: memory(128, 5, 'events that are prepared at a time; the rest of a revision is read as clients take it'),
   garbage: memory(256, 4, 'garbage between two collections, or as much as the heap holds, if that is more'),
 
   data: memory(Infinity, 85, 'keys, caches and the program, before the member refuses writes that add to them'),
@@ -62,7 +63,9 @@ export const limits = {
   stalledAnswers: memory(1024, 12, 'responses for clients that have read nothing for three seconds'),
   answersOfClient: memory(1024, 12, 'responses that wait on one connection, before it may make no more requests'),
   reads: memory(256, 5, 'responses that are built in memory at the same time; beyond it, only the oldest continues'),
-  chunks: memory(128, 4, 'chunks of streamed ranges that are being sent; further ones wait'),
+  chunks: memory(128, 4, 'chunks of streamed ranges and events that are being sent; further ones wait'),
+  watchers: memory(2048, 20, 'watchers, or half of what clients may hold if that is less; further ones are refused'),
+  waitingEvents: memory(256, 8, 'prepared events that wait for their clients; the oldest are read again later'),
   writes: memory(128, 5, 'writes that have not been applied'),
   keysRead: places(500_000, 'keys that one transaction, or all pending writes together, may read: half a second'),
 
@@ -116,6 +119,8 @@ const small = {
   applyTurn: -1,
   valueCache: 65_536,
   history: 500,
+  keptEvents: 300,
+  waitingEvents: 2_000,
   append: 100,
   appends: 1,
   appendBytes: 500,

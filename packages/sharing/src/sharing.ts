@@ -32,6 +32,7 @@ export class Sharing {
   readonly jsonRequests: Budget;
   readonly answers: Budget;
   readonly stalledAnswers: Budget;
+  readonly watchers: Budget;
   /** Fills the two budgets of answers with those that are complete. */
   readonly unread: UnreadAnswers;
   readonly reads: Reads;
@@ -52,6 +53,7 @@ export class Sharing {
     this.jsonRequests = this.#budget('unconverted_messages', limits.jsonRequests, this.clients);
     this.answers = this.#budget('unread_answers', limits.answers, this.clients);
     this.stalledAnswers = this.#budget('unread_answers', limits.stalledAnswers, this.answers);
+    this.watchers = this.#budget('watchers', limits.watchers, this.clients);
     const setTimer = clock.setTimer?.bind(clock) ?? setSystemTimer;
     this.unread = new UnreadAnswers(this, setTimer);
     this.streams = new StreamedReads(this, setTimer, this.bytesMax(limits.chunks));
@@ -94,6 +96,11 @@ export class Sharing {
     if (bytes <= smallAnswerBytes) return bytes / this.answerBytesMax;
     this.unread.recount();
     return bytes / Math.max(smallAnswerBytes, Math.min(this.answerBytesMax, this.answers.freeBytes));
+  }
+
+  /** Whether watchers may take this many more bytes. They stay for long, so they leave room for requests. */
+  hasRoomForWatcher(bytes: number): boolean {
+    return this.watchers.bytes + bytes <= Math.min(this.watchers.bytesMax, this.clients.bytesMax / 2);
   }
 
   /** Takes note of how much memory the member needs without its clients, in bytes. They get what is left. */

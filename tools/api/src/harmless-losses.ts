@@ -12,4 +12,5 @@ export const harmlessLosses: Readonly<Record<string, string>> = Object.fromEntri
     `backup type ${name}`,
     'such a time is refused, and no page of the manual shows it',
   ]),
+  ['grpc-server.WatchStream(2)', 'the server makes the calls, and no page of the manual shows another one'],
 ]);

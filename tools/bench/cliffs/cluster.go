@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -25,6 +26,8 @@ type setup struct {
 	token   string   // "simple" or "jwt" turns authentication on
 	tls     string   // "ecdsa" or "rsa" turns TLS with client certificates on
 	flags   []string // further flags
+
+	memoryMB int // for a server that has --memory-limit; a step fails if a member takes more
 }
 
 // A process is a member or a proxy.
@@ -62,6 +65,13 @@ func (c *cluster) start() {
 	scheme, shared := "http://", []string{"--quota-backend-bytes=8589934592"}
 	if *profile != "" {
 		shared = append(shared, "--enable-pprof")
+	}
+	if c.setup.memoryMB > 0 {
+		if help, _ := exec.Command(*bin, "--help").CombinedOutput(); strings.Contains(string(help), "--memory-limit") {
+			shared = append(shared, fmt.Sprintf("--memory-limit=%dMiB", c.setup.memoryMB))
+		} else {
+			c.setup.memoryMB = 0
+		}
 	}
 	if c.setup.tls != "" {
 		scheme, shared = "https://", append(shared, c.writeCertificates()...)

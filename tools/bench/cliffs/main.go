@@ -44,7 +44,7 @@ type workload struct {
 	run   func(*trial)
 }
 
-var workloads = slices.Concat(keyCases, watchCases, leaseCases, authCases, httpCases, processCases, clusterCases)
+var workloads = slices.Concat(keyCases, watchCases, watchMemoryCases, leaseCases, authCases, httpCases, processCases, clusterCases)
 
 func main() {
 	log.SetFlags(0)

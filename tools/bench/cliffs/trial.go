@@ -99,16 +99,39 @@ func (t *trial) measure(step string, work func() (int, error)) {
 		defer t.startProfile(step)()
 	}
 	cpu, main, ended, began := t.cpu(), t.mainThreadCPU(), t.ended, time.Now()
+	peakMB := t.followMemory()
 	done, err := work()
 	each := func(d time.Duration) float64 { return float64(d.Microseconds()) / float64(max(done, 1)) }
 	r := result{Step: step, Operations: done, CPUMicros: each(t.cpu() - cpu), WallMicros: each(time.Since(began))}
 	if t.ended == ended {
 		r.MainMicros = each(t.mainThreadCPU() - main)
 	}
+	if peak := peakMB(); peak > t.setup.memoryMB {
+		err = firstError(err, fmt.Errorf("the member has taken %d MiB of %d", peak, t.setup.memoryMB))
+	}
 	if err != nil {
 		r.Error = err.Error()
 	}
 	t.record(r)
+}
+
+// followMemory looks at the anonymous memory of members that have a limit, until its result is called for the peak.
+func (t *trial) followMemory() (peakMB func() int) {
+	if t.setup.memoryMB == 0 {
+		return func() int { return 0 }
+	}
+	peak := make(chan int)
+	go func() {
+		for most := 0; ; {
+			most = max(most, t.memoryMB())
+			select {
+			case peak <- most:
+				return
+			case <-time.After(20 * time.Millisecond):
+			}
+		}
+	}()
+	return func() int { return <-peak }
 }
 
 // step measures up to count operations, of which workers run at a time.

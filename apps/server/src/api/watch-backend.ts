@@ -141,10 +141,18 @@ function openGuarded(
     return false;
   };
   const packedEvents = sink.packedEvents?.bind(sink);
-  const source = member.state.watchHub.open({
+  const streamedEvents = sink.streamedEvents?.bind(sink);
+  const guarded: WatchSink = {
     events: (watchId, revision, events) => !mayReceive(watchId) || sink.events(watchId, revision, events),
     ...(packedEvents && {
       packedEvents: (watchId, revision, events) => !mayReceive(watchId) || packedEvents(watchId, revision, events),
+    }),
+    ...(streamedEvents && {
+      streamedEvents(watchId, revision, events) {
+        if (mayReceive(watchId)) return streamedEvents(watchId, revision, events);
+        events.close();
+        return true;
+      },
     }),
     progressed(revision, watchId) {
       if (refused.size === 0) sink.progressed?.(revision, watchId);
@@ -157,7 +165,8 @@ function openGuarded(
       forget(watchId);
       sink.failed(watchId, error);
     },
-  });
+  };
+  const source = member.state.watchHub.open(guarded, call?.peer.account);
   return {
     add(options) {
       const watcher: Watcher = {

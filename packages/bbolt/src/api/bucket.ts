@@ -41,8 +41,11 @@ export interface ReadBucket {
    * @throws DatabaseError `transaction-closed`; `corrupt` if a page on the way is damaged; or the disk's own error.
    */
   get(key: Uint8Array, isTransient?: boolean): Uint8Array | undefined;
-  /** A cursor without a position; move it with `first`, `last` or `seek`. */
-  cursor(): Cursor;
+  /**
+   * A cursor without a position; move it with `first`, `last` or `seek`. With `isTransient`, its bytes are valid only
+   * until it moves, and any other read of the database leaves it unusable until it is positioned again.
+   */
+  cursor(isTransient?: boolean): Cursor;
   /**
    * Calls `callback` for every key in ascending order. `value` is undefined for a nested bucket. As with `get`, the
    * arrays are views.

@@ -18,8 +18,8 @@ export class BucketView implements ReadBucket {
     return this.tree.get(key, isTransient);
   }
 
-  cursor(): Cursor {
-    return new TreeCursor(this.tree);
+  cursor(isTransient = false): Cursor {
+    return new TreeCursor(this.tree, isTransient);
   }
 
   forEach(callback: (key: Uint8Array, value: Uint8Array | undefined) => void): void {

@@ -85,8 +85,8 @@ export class WritableBucket implements WriteBucket {
     return deleted;
   }
 
-  cursor(): Cursor {
-    return new TreeCursor(this.tree);
+  cursor(isTransient = false): Cursor {
+    return new TreeCursor(this.tree, isTransient);
   }
 
   forEach(callback: (key: Uint8Array, value: Uint8Array | undefined) => void): void {

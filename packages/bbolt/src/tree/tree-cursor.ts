@@ -10,6 +10,7 @@ import { circle, depthMax, type Tree } from './tree.ts';
  */
 export class TreeCursor implements Cursor {
   readonly #tree: Tree;
+  readonly #isTransient: boolean;
   readonly #path: (Page | Node)[] = [];
   readonly #indexes: number[] = [];
   #leaf: Page | Node | undefined;
@@ -17,8 +18,9 @@ export class TreeCursor implements Cursor {
   #key: Uint8Array | undefined;
   #version = 0;
 
-  constructor(tree: Tree) {
+  constructor(tree: Tree, isTransient = false) {
     this.#tree = tree;
+    this.#isTransient = isTransient;
   }
 
   first(): boolean {
@@ -111,7 +113,7 @@ export class TreeCursor implements Cursor {
       if (this.#path.length > depthMax) {
         throw circle(this.#tree.rootId);
       }
-      at = tree.childOf(at, index);
+      at = tree.childOf(at, index, this.#isTransient);
     }
     this.#leaf = at;
     if (key !== undefined) {
@@ -164,7 +166,7 @@ export class TreeCursor implements Cursor {
     }
     path.length = depth + 1;
     indexes.length = depth + 1;
-    let at = this.#tree.childOf(path[depth] as Page | Node, indexes[depth] as number);
+    let at = this.#tree.childOf(path[depth] as Page | Node, indexes[depth] as number, this.#isTransient);
     while (!at.isLeaf) {
       const index: number = step === 1 ? 0 : at.count - 1;
       path.push(at);
@@ -172,7 +174,7 @@ export class TreeCursor implements Cursor {
       if (path.length > depthMax) {
         throw circle(this.#tree.rootId);
       }
-      at = this.#tree.childOf(at, index);
+      at = this.#tree.childOf(at, index, this.#isTransient);
     }
     this.#leaf = at;
     this.#index = step === 1 ? 0 : at.count - 1;

@@ -89,8 +89,8 @@ export class Tree {
     return this.rootPage();
   }
 
-  childOf(parent: Page | Node, index: number): Page | Node {
-    return this.pageUnder(parent, index);
+  childOf(parent: Page | Node, index: number, isTransient = false): Page | Node {
+    return this.pageUnder(parent, index, isTransient);
   }
 
   /** The page of the file that an element of a branch refers to. */

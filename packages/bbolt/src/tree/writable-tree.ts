@@ -53,15 +53,15 @@ export class WritableTree extends Tree {
     return this.root ?? this.rootPage();
   }
 
-  override childOf(parent: Page | Node, index: number): Page | Node {
+  override childOf(parent: Page | Node, index: number, isTransient = false): Page | Node {
     if (!(parent instanceof Node)) {
-      return this.pageUnder(parent, index);
+      return this.pageUnder(parent, index, isTransient);
     }
     const changed = parent.changedChildren[index];
     if (changed instanceof Page) {
       changed.seen = true;
     }
-    return changed ?? this.pageUnder(parent, index);
+    return changed ?? this.pageUnder(parent, index, isTransient);
   }
 
   override get(key: Uint8Array, isTransient = false): Uint8Array | undefined {

@@ -6,6 +6,7 @@ import {
   type HttpResponse,
   readBody,
 } from '../http/http-message.ts';
+import type { EncodedMessage, StreamedMessage } from '../message/framing.ts';
 import { ReceiveBuffer } from '../message/receive-buffer.ts';
 import type { LocalCall } from '../rpc/local-call.ts';
 import { isRpcError, RpcError, toRpcError } from '../status/rpc-error.ts';
@@ -131,15 +132,18 @@ async function streamResponse(
   call: LocalCall,
   conversion: JsonConversion,
 ): Promise<HttpResponse> {
-  const messages = call.messages()[Symbol.asyncIterator]();
-  async function* lineOf(message: Uint8Array): AsyncIterable<Uint8Array> {
+  const messages = call.encodedMessages()[Symbol.asyncIterator]();
+  let isWithinLine = false;
+  async function* lineOf(message: EncodedMessage | StreamedMessage): AsyncIterable<Uint8Array> {
     const json = await conversion.toJson(response, message, call);
     if (typeof json === 'string') return yield Buffer.from(`{"result":${json}}\n`);
     yield Buffer.from('{"result":');
+    isWithinLine = true;
     yield* json;
+    isWithinLine = false;
     yield Buffer.from('}\n');
   }
-  let first: IteratorResult<Uint8Array>;
+  let first: IteratorResult<EncodedMessage | StreamedMessage>;
   try {
     first = await messages.next();
   } catch (error) {
@@ -150,6 +154,7 @@ async function streamResponse(
     try {
       for (let next = first; next.done !== true; next = await messages.next()) yield* lineOf(next.value);
     } catch (error) {
+      if (isWithinLine) yield Buffer.from('\n');
       yield line({ error: describe(toGatewayError(error)) });
     } finally {
       call.cancel(new RpcError(StatusCode.Canceled, 'context canceled'));

@@ -104,10 +104,11 @@ export class LocalCall extends ServerCall {
 
   /** The response messages. Throws the status if it is not OK. Can be read only once. */
   async *messages(): AsyncIterable<Uint8Array> {
-    for await (const message of this.#encodedMessages()) yield joinMessage(await collectMessage(message));
+    for await (const message of this.encodedMessages()) yield joinMessage(await collectMessage(message));
   }
 
-  async *#encodedMessages(): AsyncIterable<EncodedMessage | StreamedMessage> {
+  /** The same without holding a large one in memory. Read a streamed message to its end before the next one. */
+  async *encodedMessages(): AsyncIterable<EncodedMessage | StreamedMessage> {
     for (;;) {
       for (let message = this.#sent.shift(); message !== undefined; message = this.#sent.shift()) {
         if (!isStreamed(message)) this.#sentBytes -= messageBytes(message);
@@ -134,7 +135,7 @@ export class LocalCall extends ServerCall {
 
   /** The same without holding a large one in memory. Read a streamed message to its end, or close it. */
   async streamedAnswer(): Promise<EncodedMessage | StreamedMessage> {
-    for await (const message of this.#encodedMessages()) return message;
+    for await (const message of this.encodedMessages()) return message;
     throw new RpcError(StatusCode.Internal, 'the call ended without a response');
   }
 

@@ -132,6 +132,14 @@ export abstract class ServerCall implements StreamCall, Expiring {
     }
   }
 
+  async writeStreamed(message: StreamedMessage): Promise<void> {
+    if (this.#ended) return;
+    this.#responseBytes += message.length;
+    this.core.metrics.sent(this.registered.slot, message.length);
+    this.core.observer?.count(this, this.decodedRequest, 0, 0, message.length);
+    await this.deliverStreamed(message);
+  }
+
   #countSent(message: EncodedMessage): number {
     const bytes = messageBytes(message);
     this.#responseBytes += bytes;

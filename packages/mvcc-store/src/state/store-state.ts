@@ -181,13 +181,19 @@ export class StoreState {
   }
 
   /**
-   * Calls `visit` for each record from a revision and `firstSub` on, in order, until it returns false.
+   * Calls `visit` for each record from a revision and `firstSub` on, in order, until it returns false. With
+   * `isTransient`, it must neither keep the bytes nor read the database, and the pages stay out of the cache.
    *
    * @throws StoreError `corrupt` at a gap in the history, which would make a watcher miss an event, or at a record
    *   that cannot be decoded
    */
-  visitRecords(revision: number, visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean, firstSub = 0): void {
-    const cursor = this.backend.bucket('key').cursor();
+  visitRecords(
+    revision: number,
+    visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean,
+    firstSub = 0,
+    isTransient = false,
+  ): void {
+    const cursor = this.backend.bucket('key').cursor(isTransient);
     const checkedFrom = Math.max(revision, this.gaplessFrom, this.compactRevision + 1);
     const isWithin = firstSub > 0 && checkedFrom === revision;
     let lastMain = isWithin ? revision : checkedFrom - 1;
@@ -198,15 +204,15 @@ export class StoreState {
       if (main >= checkedFrom) {
         const sub = subOf(key);
         if (main > lastMain) this.#requireLast(lastMain, lastSub);
-        if (main === lastMain && sub !== lastSub + 1) throw this.#missing(main, lastSub + 1);
-        if (main > lastMain && (main > lastMain + 1 || sub > 0)) throw this.#missing(lastMain + 1, 0);
+        if (main === lastMain && sub !== lastSub + 1) throw this.missing(main, lastSub + 1);
+        if (main > lastMain && (main > lastMain + 1 || sub > 0)) throw this.missing(lastMain + 1, 0);
         lastMain = main;
         lastSub = sub;
       }
       if (!visit(key, this.checked(main, subOf(key), cursor.value))) return;
     }
     this.#requireLast(lastMain, lastSub);
-    if (lastMain < this.revision) throw this.#missing(lastMain + 1, 0);
+    if (lastMain < this.revision) throw this.missing(lastMain + 1, 0);
   }
 
   /**
@@ -216,7 +222,7 @@ export class StoreState {
    * @throws StoreError `corrupt` if it is missing or cannot be decoded
    */
   checked(main: number, sub: number, kv: Uint8Array | undefined): Uint8Array {
-    if (kv === undefined) throw this.#missing(main, sub);
+    if (kv === undefined) throw this.missing(main, sub);
     try {
       reader.read(kv, 0, kv.length);
       return kv;
@@ -226,11 +232,11 @@ export class StoreState {
   }
 
   #requireLast(main: number, sub: number): void {
-    if (sub + 1 < this.recordCounts.of(main)) throw this.#missing(main, sub + 1);
+    if (sub + 1 < this.recordCounts.of(main)) throw this.missing(main, sub + 1);
   }
 
   /** Reports that a record is missing, and returns the error to throw. */
-  #missing(main: number, sub: number): StoreError {
+  missing(main: number, sub: number): StoreError {
     return this.#damaged(`revision ${main}/${sub} is not in it`);
   }
 

@@ -389,10 +389,16 @@ export class Store {
 
   /**
    * Calls `visit` with each record from `revision` on, in order and as stored in the database, until it returns false.
-   * Used to catch watchers up. The first `firstSub` records of that revision are left out.
+   * Used to catch watchers up. The first `firstSub` records of that revision are left out. With `isTransient`,
+   * `visit` must neither keep the bytes nor read the database.
    */
-  visitHistory(revision: number, visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean, firstSub = 0): void {
-    this.#state.visitRecords(revision, visit, firstSub);
+  visitHistory(
+    revision: number,
+    visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean,
+    firstSub = 0,
+    isTransient = false,
+  ): void {
+    this.#state.visitRecords(revision, visit, firstSub, isTransient);
   }
 
   /** Stops background work. The backend stays open; its owner closes it. */

@@ -1,8 +1,10 @@
 import { type Clock, knob } from '@quorate/ports';
-import { limits } from '@quorate/sharing';
 import { keyTextOf } from '../history/record-reader.ts';
+import { stateOf } from '../state/store-state.ts';
 import type { Store } from '../store/store.ts';
 import { FanOut } from './fan-out.ts';
+import { findRecords } from './find-records.ts';
+import { Gathering } from './gathering.ts';
 import { eventOf, HistoryReader } from './history-reader.ts';
 import { KeyFilter } from './key-filter.ts';
 import type { WatchEvent } from './watch-event.ts';
@@ -21,15 +23,14 @@ const watchSectionRevisions = knob('watchSectionRevisions', 100_000, 20);
  */
 export class HistorySection {
   readonly watchers: readonly Watcher[];
+  /** There is one section at a time, so this limits their memory. */
+  readonly gathering: Gathering;
   readonly #store: Store;
   readonly #reader: HistoryReader;
   readonly #fanOut = new FanOut(new WatcherIndex());
   /** Set if all watchers are for single keys. */
   readonly #keys: KeyFilter | undefined;
   readonly #end: number;
-  /** There is one section at a time, so this limits their memory. */
-  readonly #bytesMax: number;
-  #bytes = 0;
   /** A watcher has as many events as fit into a response. */
   #isFull = false;
   /** For each watcher with events, the set that holds them. Complete once everything has been read. */
@@ -37,19 +38,24 @@ export class HistorySection {
   /** Number of watchers that have taken their events. */
   #served = 0;
 
-  constructor(store: Store, clock: Clock, watchers: readonly Watcher[]) {
+  /** It may be for only the first of the candidates. */
+  constructor(store: Store, clock: Clock, candidates: readonly Watcher[], bytesMax: number) {
     this.#store = store;
-    this.#bytesMax = store.sharing.bytesMax(limits.history);
-    this.watchers = watchers;
-    if (watchers.every(({ isExact }) => isExact)) this.#keys = new KeyFilter();
-    let first = Number.POSITIVE_INFINITY;
-    for (const watcher of watchers) {
+    this.gathering = new Gathering(store, clock, bytesMax);
+    const first = candidates.reduce(
+      (least, { nextRevision }) => Math.min(least, nextRevision),
+      Number.POSITIVE_INFINITY,
+    );
+    this.#end = Math.min(store.revision, first + watchSectionRevisions.max - 1);
+    const found = findRecords(stateOf(store), candidates, first, this.#end);
+    this.watchers = found?.watchers ?? candidates;
+    if (found === undefined && candidates.every(({ isExact }) => isExact)) this.#keys = new KeyFilter();
+    for (const watcher of this.watchers) {
       this.#fanOut.watchers.add(watcher);
       this.#keys?.add(watcher.start);
-      first = Math.min(first, watcher.nextRevision);
     }
     this.#reader = new HistoryReader(store, clock, this.#fanOut, first);
-    this.#end = Math.min(store.revision, first + watchSectionRevisions.max - 1);
+    if (found !== undefined) this.#reader.readOnly(found.places, this.#end);
   }
 
   /** The last revision that was read completely. */
@@ -74,7 +80,7 @@ export class HistorySection {
     // Watchers get what was read before the compaction, and learn of it afterwards.
     if (!this.#reader.isWithinRevision && this.#reader.revision < this.#store.compactRevision) return false;
     return this.#reader.step(
-      (revision) => revision <= this.#end && !this.#isFull && this.#bytes <= this.#bytesMax,
+      (revision) => revision <= this.#end && !this.#isFull && !this.gathering.isFull,
       (recordKey, kv) => this.#add(recordKey, kv),
     );
   }
@@ -86,8 +92,7 @@ export class HistorySection {
     let event: WatchEvent | undefined;
     this.#fanOut.step(key, (set) => {
       event ??= eventOf(key, recordKey, kv);
-      const bytes = set.append(event, keyAt);
-      this.#bytes += bytes;
+      const bytes = this.gathering.add(set, event, keyAt, this.#reader);
       slice.spend(1, bytes);
       if (set.revisions.length >= watchResponseRevisions.max) this.#isFull = true;
       return bytes;
@@ -105,6 +110,12 @@ export class HistorySection {
       watcher.set = undefined;
     }
     this.#sets = sets;
+  }
+
+  /** Ends it, whether or not its watchers have been served. */
+  close(): void {
+    this.finish();
+    this.gathering.close();
   }
 
   /** The next watcher to serve, and the set with its events if there are any; undefined once all have been served. */

@@ -8,6 +8,7 @@ import {
   writeBytes,
   writeVarint,
 } from '@quorate/protocol';
+import type { HeldRevision } from './held-revision.ts';
 import type { WatchEvent } from './watch-event.ts';
 
 const eventsTag = tagOf(11, wireType.delimited);
@@ -20,6 +21,27 @@ const deleteType = 1;
 /** Memory is allocated for this many bytes at most, unless one event takes more. */
 const eventPartBytes = knob('eventPartBytes', 256 * 1024, 64);
 
+/** Packs share an event from this many bytes on. A smaller one is copied as quickly as it is referred to. */
+const sharedEventBytes = knob('sharedEventBytes', 1024, 40);
+
+/** What a mark takes in memory, and a reference to a part, in bytes. */
+const markBytes = 64;
+const referenceBytes = 16;
+
+const noBlock = new Uint8Array(0);
+
+/** The record from which on events are only measured. */
+export interface Overflow {
+  readonly held: HeldRevision;
+  readonly sub: number;
+}
+
+/** The last events of a delivery, which are not in memory. */
+export interface Tail extends Overflow {
+  byteLength: number;
+  largestBytes: number;
+}
+
 /** Where a revision begins. */
 interface Mark {
   readonly revision: number;
@@ -30,20 +52,22 @@ interface Mark {
   readonly byteLength: number;
 }
 
-/** The next events of a watcher. */
+/** The next events of a watcher. Its counts include the tail, which its parts lack. */
 export class Delivery implements PackedEvents {
   readonly parts: readonly Uint8Array[];
   readonly count: number;
   readonly byteLength: number;
   /** The revision of the last event. */
   readonly lastRevision: number;
+  readonly tail: Tail | undefined;
   #unpacked: readonly Uint8Array[] | undefined;
 
-  constructor(parts: readonly Uint8Array[], count: number, byteLength: number, lastRevision: number) {
+  constructor(parts: readonly Uint8Array[], count: number, byteLength: number, lastRevision: number, tail?: Tail) {
     this.parts = parts;
     this.count = count;
     this.byteLength = byteLength;
     this.lastRevision = lastRevision;
+    this.tail = tail;
   }
 
   /** Each event by itself, always the same array. */
@@ -56,41 +80,59 @@ export class Delivery implements PackedEvents {
 /**
  * Events in revision order, for all watchers that want the same. They are encoded as a response needs them, one after
  * the other in a few blocks of memory: as single objects, the events of a long history take most of their time in the
- * garbage collector.
+ * garbage collector. A large event that several packs get is a part of its own, which they share.
  */
 export class EventPack {
   readonly #parts: Uint8Array[] = [];
   readonly #marks: Mark[] = [];
-  /** Bytes used in the last part. */
+  /** Follows the parts, and has this many bytes in use. */
+  #block = noBlock;
   #used = 0;
+  #tail: Tail | undefined;
   #count = 0;
   #byteLength = 0;
+  /** Bytes in its own blocks. */
+  #copiedBytes = 0;
   #whole: Delivery | undefined;
 
-  /** Adds an event, with the previous value if there is one. Returns its size. */
-  add(event: WatchEvent, prevKv: Uint8Array | undefined): number {
-    const { revision, isDelete, kv } = event;
-    const size =
-      (isDelete ? 2 : 0) + 1 + delimitedSize(kv.length) + (prevKv === undefined ? 0 : 1 + delimitedSize(prevKv.length));
+  get byteLength(): number {
+    return this.#byteLength;
+  }
+
+  /**
+   * Adds an event, with the previous value if there is one. Returns the memory that this takes. With `overflow`, this
+   * and all further events are only measured, unless they are in memory anyway.
+   */
+  add(event: WatchEvent, prevKv: Uint8Array | undefined, overflow?: Overflow): number {
+    const size = sizeOf(event, prevKv);
     const bytes = 1 + delimitedSize(size);
-    const out = this.#room(bytes);
-    if (this.#marks.at(-1)?.revision !== revision) this.#mark(revision);
-    let at = writeVarint(out, writeVarint(out, this.#used, eventsTag), size);
-    if (isDelete) {
-      out[at++] = typeTag;
-      out[at++] = deleteType;
+    const form = prevKv === undefined ? 0 : 1;
+    let memory = this.#marks.at(-1)?.revision === event.revision ? 0 : this.#mark(event.revision);
+    if (overflow !== undefined && event.shared?.[form] === undefined) {
+      this.#tail ??= { ...overflow, byteLength: 0, largestBytes: 0 };
     }
-    out[at++] = kvTag;
-    at = writeBytes(out, at, kv);
-    if (prevKv !== undefined) {
-      out[at++] = prevKvTag;
-      at = writeBytes(out, at, prevKv);
+    if (this.#tail !== undefined) {
+      this.#tail.byteLength += bytes;
+      this.#tail.largestBytes = Math.max(this.#tail.largestBytes, bytes);
+    } else if (event.isPacked && bytes >= sharedEventBytes.max) {
+      event.shared ??= [];
+      if (event.shared[form] === undefined) {
+        event.shared[form] = allocate(bytes);
+        memory += write(event.shared[form], 0, size, event, prevKv);
+      }
+      this.#endPart();
+      this.#parts.push(event.shared[form]);
+      memory += referenceBytes;
+    } else {
+      memory += this.#makeRoom(bytes);
+      this.#used = write(this.#block, this.#used, size, event, prevKv);
+      this.#copiedBytes += bytes;
+      event.isPacked = true;
     }
-    this.#used = at;
     this.#count++;
     this.#byteLength += bytes;
     this.#whole = undefined;
-    return bytes;
+    return memory;
   }
 
   /** The events from a revision on; undefined if there are none. The same object for all who get all events. */
@@ -107,29 +149,61 @@ export class EventPack {
 
   #from({ part, offset, count, byteLength }: Mark): Delivery {
     const parts = this.#parts.slice(part);
-    const last = parts.length - 1;
-    parts[last] = (parts[last] as Uint8Array).subarray(0, this.#used);
-    if (offset > 0) parts[0] = (parts[0] as Uint8Array).subarray(offset);
+    if (this.#used > 0) parts.push(this.#block.subarray(0, this.#used));
+    if (offset === parts[0]?.length) parts.shift();
+    else if (offset > 0) parts[0] = (parts[0] as Uint8Array).subarray(offset);
     const { revision } = this.#marks.at(-1) as Mark;
-    return new Delivery(parts, this.#count - count, this.#byteLength - byteLength, revision);
+    return new Delivery(parts, this.#count - count, this.#byteLength - byteLength, revision, this.#tail);
   }
 
-  /** The last part, with room for `bytes`. The first one has no room to spare, because most packs have one event. */
-  #room(bytes: number): Uint8Array {
-    const last = this.#parts.at(-1);
-    if (last !== undefined) {
-      if (last.length - this.#used >= bytes) return last;
-      this.#parts[this.#parts.length - 1] = last.subarray(0, this.#used);
-    }
-    const length = Math.max(bytes, Math.min(2 * this.#byteLength, eventPartBytes.max));
-    const part = new Uint8Array(Buffer.allocUnsafeSlow(length).buffer);
-    this.#parts.push(part);
+  /** Returns the bytes that it has allocated. The first block has none to spare, because most packs have one event. */
+  #makeRoom(bytes: number): number {
+    if (this.#block.length - this.#used >= bytes) return 0;
+    this.#endPart();
+    this.#block = allocate(Math.max(bytes, Math.min(2 * this.#copiedBytes, eventPartBytes.max)));
+    return this.#block.length;
+  }
+
+  #endPart(): void {
+    if (this.#used === 0) return;
+    this.#parts.push(this.#block.subarray(0, this.#used));
+    this.#block = this.#block.subarray(this.#used);
     this.#used = 0;
-    return part;
   }
 
-  #mark(revision: number): void {
-    const part = this.#parts.length - 1;
+  #mark(revision: number): number {
+    const part = this.#parts.length;
     this.#marks.push({ revision, part, offset: this.#used, count: this.#count, byteLength: this.#byteLength });
+    return markBytes;
   }
+}
+
+function allocate(bytes: number): Uint8Array<ArrayBuffer> {
+  return new Uint8Array(Buffer.allocUnsafeSlow(bytes).buffer);
+}
+
+/** The size of an `mvccpb.Event`. */
+function sizeOf({ isDelete, kv }: WatchEvent, prevKv: Uint8Array | undefined): number {
+  const previousBytes = prevKv === undefined ? 0 : 1 + delimitedSize(prevKv.length);
+  return (isDelete ? 2 : 0) + 1 + delimitedSize(kv.length) + previousBytes;
+}
+
+/** Writes an event as a field of a response. Returns the offset after it. */
+function write(
+  out: Uint8Array,
+  offset: number,
+  size: number,
+  event: WatchEvent,
+  prevKv: Uint8Array | undefined,
+): number {
+  let at = writeVarint(out, writeVarint(out, offset, eventsTag), size);
+  if (event.isDelete) {
+    out[at++] = typeTag;
+    out[at++] = deleteType;
+  }
+  out[at++] = kvTag;
+  at = writeBytes(out, at, event.kv);
+  if (prevKv === undefined) return at;
+  out[at++] = prevKvTag;
+  return writeBytes(out, at, prevKv);
 }

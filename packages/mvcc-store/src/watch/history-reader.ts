@@ -5,7 +5,7 @@ import { encodeDeleted } from '../state/key-value.ts';
 import { type StoreState, stateOf } from '../state/store-state.ts';
 import { WorkSlice } from '../state/work-slice.ts';
 import type { Store } from '../store/store.ts';
-import type { FanOut } from './fan-out.ts';
+import type { RecordPlace } from './find-records.ts';
 import { type KeyAt, WatchEvent } from './watch-event.ts';
 
 /** The work of one step, in records. It takes a few milliseconds. */
@@ -13,6 +13,13 @@ export const watchStepRecords = knob('watchStepRecords', 4_000, 1);
 
 /** Records that are looked at for one fetch of previous versions. */
 const recordsAheadMax = 2_000;
+
+/** The watchers that history is read for. */
+interface Audience {
+  /** Whether some of them still lack the current record. */
+  readonly isWithinEvent: boolean;
+  readonly watchers: { readonly previousCount: number; wantsPrevious(key: string): boolean };
+}
 
 /**
  * Reads history for some watchers, in steps that may end in the middle of a revision. Until it is closed, no compaction
@@ -26,17 +33,29 @@ export class HistoryReader {
   readonly slice: WorkSlice;
   /** Looks up previous versions, also if they were compacted after this reader was opened. */
   readonly keyAt: KeyAt;
+  /** The compacted revision below which `keyAt` finds nothing. */
+  readonly floor: number;
   readonly close: () => void;
   readonly #store: Store;
   readonly #clock: Clock;
   readonly #state: StoreState;
-  readonly #fanOut: FanOut;
+  readonly #fanOut: Audience;
   /** For how many records the previous versions have been fetched. */
   #fetchedRecords = Number.POSITIVE_INFINITY;
+  /** Set if it reads only these records, the next one last, and then is past the revision `last`. */
+  #only: { readonly places: RecordPlace[]; readonly last: number } | undefined;
 
-  constructor(store: Store, clock: Clock, fanOut: FanOut, revision: number, sub = 0) {
+  /** Only a caller that has held the revision since an earlier compaction may pass that as `floor`. */
+  constructor(
+    store: Store,
+    clock: Clock,
+    fanOut: Audience,
+    revision: number,
+    sub = 0,
+    floor: number = store.compactRevision,
+  ) {
     const state = stateOf(store);
-    const floor = state.compactRevision;
+    this.floor = floor;
     this.revision = revision;
     this.sub = sub;
     this.slice = new WorkSlice(state, watchStepRecords.max);
@@ -53,10 +72,17 @@ export class HistoryReader {
     return this.sub > 0 || this.#fanOut.isWithinEvent;
   }
 
+  /** Skips all other records, and stops after the revision `last`. */
+  readOnly(places: readonly RecordPlace[], last: number): void {
+    this.#only = { places: places.toReversed(), last };
+  }
+
   /** Resolves when what the next step needs is in memory, if the disk is slow. Never rejects. */
   async fetch(): Promise<void> {
     const { backend } = this.#state;
-    await this.#state.fetchRecords(revisionKey(this.revision, this.sub));
+    await (this.#only
+      ? this.#fetchPlaces(this.#only.places)
+      : this.#state.fetchRecords(revisionKey(this.revision, this.sub)));
     if (!backend.isSlow || this.#fanOut.watchers.previousCount === 0) return;
     const keys = this.#nextPreviousVersions();
     if (keys.length === 0) return;
@@ -68,11 +94,45 @@ export class HistoryReader {
     await fetched;
   }
 
+  #fetchPlaces(places: readonly RecordPlace[]): Promise<void> | undefined {
+    const { backend } = this.#state;
+    if (!backend.isSlow || places.length === 0) return undefined;
+    const keys = places.slice(-this.slice.planFetch()).map(({ main, sub }) => revisionKey(main, sub));
+    this.#fetchedRecords = keys.length;
+    return backend.fetch('key', { keys, isTransient: true });
+  }
+
+  /** Looking up a previous version would overwrite the record that it is for. */
+  get #isTransient(): boolean {
+    return this.#fanOut.watchers.previousCount === 0;
+  }
+
+  /** Calls `visit` with the next records until it returns false, without moving on. */
+  #visit(visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean): void {
+    if (this.#only === undefined) this.#store.visitHistory(this.revision, visit, this.sub, this.#isTransient);
+    else this.#visitPlaces(this.#only.places, visit);
+  }
+
+  #visitPlaces(places: readonly RecordPlace[], visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean): void {
+    for (let at = places.length - 1, goesOn = true; at >= 0 && goesOn; at--) {
+      const { main, sub } = places[at] as RecordPlace;
+      let isThere = false;
+      const visitOne = (recordKey: Uint8Array, kv: Uint8Array) => {
+        isThere = mainOf(recordKey) === main && subOf(recordKey) === sub;
+        if (isThere) goesOn = visit(recordKey, kv);
+        return false;
+      };
+      this.#store.visitHistory(main, visitOne, sub, this.#isTransient);
+      if (!isThere) throw this.#state.missing(main, sub);
+    }
+  }
+
   /** They are anywhere in the file. Read one in each step, they would come more slowly than new events. */
   #nextPreviousVersions(): Uint8Array[] {
     const state = this.#state;
     const keys: Uint8Array[] = [];
     const keysMax = this.slice.planFetch();
+    const recordsMax = Math.min(recordsAheadMax, this.#fetchedRecords);
     let records = 0;
     this.slice.begin();
     const visit = (recordKey: Uint8Array, kv: Uint8Array) => {
@@ -80,10 +140,10 @@ export class HistoryReader {
       const stored = entry === 0 ? undefined : state.storedKeyAt(entry, mainOf(recordKey) - 1);
       if (stored !== undefined) keys.push(stored);
       this.slice.spend(1, kv.length);
-      return ++records < recordsAheadMax && keys.length < keysMax && !this.slice.isOver;
+      return ++records < recordsMax && keys.length < keysMax && !this.slice.isOver;
     };
     try {
-      state.visitRecords(this.revision, visit, this.sub);
+      this.#visit(visit);
       this.#fetchedRecords = Math.max(1, records);
     } catch {
       // The step gets the same error.
@@ -101,7 +161,7 @@ export class HistoryReader {
     const recordsMax = this.#fetchedRecords;
     this.#fetchedRecords = Number.POSITIVE_INFINITY;
     // The database may have the beginning of a later revision.
-    const end = this.#state.revision;
+    const end = this.#only?.last ?? this.#state.revision;
     let records = 0;
     let stop: 'refused' | 'paused' | undefined;
     const visit = (recordKey: Uint8Array, kv: Uint8Array) => {
@@ -115,14 +175,19 @@ export class HistoryReader {
       slice.spend(1, kv.length);
       add(recordKey, kv);
       if (this.#fanOut.isWithinEvent) stop = 'paused';
-      else this.sub = subOf(recordKey) + 1;
+      else this.#pass(recordKey);
       return stop === undefined;
     };
     slice.begin();
-    this.#store.visitHistory(this.revision, visit, this.sub);
+    this.#visit(visit);
     if (stop === undefined && this.revision <= end) this.#moveTo(end + 1);
     if (this.sub > 0) mark('a revision is read in several steps');
     return stop === 'paused';
+  }
+
+  #pass(recordKey: Uint8Array): void {
+    this.sub = subOf(recordKey) + 1;
+    this.#only?.places.pop();
   }
 
   #moveTo(revision: number): void {

@@ -1,7 +1,10 @@
-import { assert } from '@quorate/ports';
+import { assert, mark } from '@quorate/ports';
 import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol';
+import type { Delivery } from './event-pack.ts';
 import { ReadingSpeed } from './reading-speed.ts';
-import type { Watcher, WatcherStream } from './watcher.ts';
+import { type DeliveryContext, StreamedDelivery } from './streamed-delivery.ts';
+import type { Keeper } from './waiting-events.ts';
+import type { Offer, Outcome, Watcher, WatcherStream } from './watcher.ts';
 
 /** The part of the hub that a stream uses. */
 export interface StreamOwner {
@@ -15,23 +18,36 @@ export interface StreamOwner {
   revision(): number;
   nowMs(): number;
   catchUp(watcher: Watcher): void;
+  /** The sink has resumed, and events wait for it. The owner calls `handNext` until that has no more. */
+  resumed(stream: HubStream): void;
   closed(stream: HubStream): void;
 }
 
-/** A stream of watchers, which may be paused. */
-export class HubStream implements WatchSource, WatcherStream {
+/**
+ * A stream of watchers, which may be paused. It then keeps what was prepared for them. They catch up only when the sink
+ * has taken all of that, so that history is read for them together.
+ */
+export class HubStream implements WatchSource, WatcherStream, Keeper {
   readonly sink: WatchSink;
-  /** Whether the sink accepts no events until `resume`. */
-  isPaused = false;
   readonly speed = new ReadingSpeed();
   readonly #owner: StreamOwner;
   readonly #watchers = new Map<bigint, Watcher>();
   /** Watchers that missed events while the stream was paused. */
   readonly #stalled = new Set<Watcher>();
+  /** The first events that some of them have missed, in the order in which they get them. */
+  readonly #kept = new Map<Watcher, Offer>();
+  readonly #context: DeliveryContext;
+  /** Whether the sink accepts no events until `resume`. */
+  #isSinkFull = false;
 
-  constructor(owner: StreamOwner, sink: WatchSink) {
+  constructor(owner: StreamOwner, sink: WatchSink, context: DeliveryContext) {
     this.#owner = owner;
     this.sink = sink;
+    this.#context = context;
+  }
+
+  get isPaused(): boolean {
+    return this.#isSinkFull || this.#kept.size > 0;
   }
 
   add(options: WatcherOptions): void {
@@ -73,23 +89,53 @@ export class HubStream implements WatchSource, WatcherStream {
     return { watchers: this.#watchers.size, key: slowest?.start ?? '', revisions };
   }
 
-  pause(bytes: number): void {
-    this.isPaused = true;
-    this.speed.paused(bytes, this.#owner.nowMs());
+  offer(watcher: Watcher, offer: Offer): Outcome {
+    const { parts, tail } = offer.delivery;
+    if (tail?.held.isReadable === false) return 'missed';
+    if (!this.isPaused) {
+      this.#hand(watcher, offer);
+      return 'heard';
+    }
+    assert(!this.#kept.has(watcher), 'a watcher that is set aside is offered no events');
+    if (this.#context.waiting.keep(this, parts)) {
+      tail?.held.retain();
+      this.#kept.set(watcher, offer);
+    }
+    return 'missed';
   }
 
   resume(): void {
-    if (!this.isPaused) return;
-    this.isPaused = false;
+    if (!this.#isSinkFull) return;
+    this.#isSinkFull = false;
     this.speed.resumed(this.#owner.nowMs());
-    for (const watcher of this.#stalled) this.#owner.catchUp(watcher);
-    this.#stalled.clear();
+    if (this.#kept.size > 0) this.#owner.resumed(this);
+    else this.#catchUpStalled();
+  }
+
+  /** Hands the sink the next events that were kept. Returns undefined if it takes no more, or none are left. */
+  handNext(): Delivery | undefined {
+    if (this.#isSinkFull) return undefined;
+    for (const [watcher, offer] of this.#kept) {
+      const isReadable = offer.delivery.tail?.held.isReadable !== false;
+      if (isReadable) this.#hand(watcher, offer);
+      this.#release(watcher);
+      mark('a stream gets events that were kept for it');
+      if (isReadable) return offer.delivery;
+    }
+    this.#catchUpStalled();
+    return undefined;
+  }
+
+  /** Its watchers read those events from the history instead. */
+  evict(): void {
+    for (const watcher of this.#kept.keys()) this.#release(watcher);
   }
 
   close(): void {
     for (const watcher of this.#watchers.values()) this.#owner.remove(watcher);
     this.#watchers.clear();
     this.#stalled.clear();
+    this.evict();
     this.#owner.closed(this);
   }
 
@@ -107,6 +153,33 @@ export class HubStream implements WatchSource, WatcherStream {
   forget(watcher: Watcher): void {
     this.#watchers.delete(watcher.id);
     this.#stalled.delete(watcher);
+    this.#release(watcher);
+  }
+
+  #hand(watcher: Watcher, { delivery, revision, nextRevision, isStreamed }: Offer): void {
+    const { sink } = this;
+    watcher.nextRevision = nextRevision;
+    let takesMore: boolean;
+    if (isStreamed && sink.streamedEvents !== undefined) {
+      takesMore = sink.streamedEvents(watcher.id, revision, new StreamedDelivery(this.#context, watcher, delivery));
+    } else if (sink.packedEvents !== undefined) takesMore = sink.packedEvents(watcher.id, revision, delivery);
+    else takesMore = sink.events(watcher.id, revision, delivery.unpacked);
+    if (takesMore) return;
+    this.#isSinkFull = true;
+    this.speed.paused(delivery.byteLength, this.#owner.nowMs());
+  }
+
+  #release(watcher: Watcher): void {
+    const delivery = this.#kept.get(watcher)?.delivery;
+    if (delivery === undefined) return;
+    this.#kept.delete(watcher);
+    this.#context.waiting.release(this, delivery.parts, this.#kept.size > 0);
+    delivery.tail?.held.release();
+  }
+
+  #catchUpStalled(): void {
+    for (const watcher of this.#stalled) this.#owner.catchUp(watcher);
+    this.#stalled.clear();
   }
 
   #progressOf(watcher: Watcher): number | undefined {

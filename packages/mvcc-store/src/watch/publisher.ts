@@ -5,9 +5,10 @@ import { WorkSlice } from '../state/work-slice.ts';
 import type { Store } from '../store/store.ts';
 import type { Change } from '../write/writing.ts';
 import { FanOut } from './fan-out.ts';
+import { Gathering } from './gathering.ts';
 import { eventOf, HistoryReader, isDamage, watchStepRecords } from './history-reader.ts';
 import { type KeyAt, WatchEvent } from './watch-event.ts';
-import { deliver, type Watcher, type WatcherSet } from './watcher.ts';
+import type { Watcher, WatcherSet } from './watcher.ts';
 import type { WatcherIndex } from './watcher-index.ts';
 
 /** Events gathered in a turn are delivered early once there are this many, or this many bytes of them. */
@@ -56,6 +57,7 @@ export class Publisher {
   readonly #delegate: PublisherDelegate;
   readonly #keyAt: KeyAt;
   readonly #dirty = new Set<WatcherSet>();
+  #gathering: Gathering;
   #gatheredBytes = 0;
   #flushIsDue = false;
   /** A sink may write, flush or close the hub. */
@@ -74,6 +76,7 @@ export class Publisher {
     this.#delegate = delegate;
     this.#keyAt = (key, revision) => store.keyAt(key, revision, true);
     this.#seenRevision = store.revision;
+    this.#gathering = new Gathering(store, clock);
   }
 
   /** The revision up to which a watcher has received everything. */
@@ -134,6 +137,7 @@ export class Publisher {
     this.flush(Number.POSITIVE_INFINITY);
     let next = this.#backlog?.revision ?? this.#seenRevision + 1;
     this.#seenRevision = Math.max(this.#seenRevision, this.#store.revision);
+    this.#gathering.close();
     for (const set of this.#takeGathered()) {
       next = Math.min(next, set.revisions[0] as number);
       set.clear();
@@ -143,7 +147,9 @@ export class Publisher {
   }
 
   get #hasGatheredEnough(): boolean {
-    return this.gatheredEvents >= gatheredEvents.max || this.#gatheredBytes >= gatheredBytesMax;
+    return (
+      this.gatheredEvents >= gatheredEvents.max || this.#gatheredBytes >= gatheredBytesMax || this.#gathering.isFull
+    );
   }
 
   get #isWithinRevision(): boolean {
@@ -175,14 +181,15 @@ export class Publisher {
     this.#allowance = Math.min(this.#allowance, 1);
     try {
       const hasMore = backlog.step(
-        () => true,
+        () => !this.#gathering.isFull,
         (recordKey, kv) => {
           const key = keyTextOf(kv);
-          this.#gather(key, () => eventOf(key, recordKey, kv), undefined, backlog);
+          this.#gather(key, () => eventOf(key, recordKey, kv), undefined, backlog, backlog);
           if (!this.#fanOut.isWithinEvent) this.#allowance += writtenPerRead;
         },
       );
-      if (!hasMore || this.#watchers.size === 0) this.#endBacklog();
+      const isRead = !hasMore && backlog.revision > this.#store.revision;
+      if (isRead || this.#watchers.size === 0) this.#endBacklog();
     } catch (error) {
       if (!isDamage(error)) throw error;
       this.#delegate.lostTrack();
@@ -213,7 +220,13 @@ export class Publisher {
     return gathered;
   }
 
-  #gather(key: string, create: () => WatchEvent, before: Uint8Array | undefined, { keyAt, slice }: Source): void {
+  #gather(
+    key: string,
+    create: () => WatchEvent,
+    before: Uint8Array | undefined,
+    { keyAt, slice }: Source,
+    reader?: HistoryReader,
+  ): void {
     let event: WatchEvent | undefined;
     let damage: Damage | undefined;
     this.#fanOut.step(key, (set) => {
@@ -227,7 +240,7 @@ export class Publisher {
         const error = damage?.error ?? lookUpPrevious(event, keyAt, before);
         if (error !== undefined) damage = { error, watchers: [...(damage?.watchers ?? []), ...withPrevious(set)] };
       }
-      const bytes = set.append(event, keyAt);
+      const bytes = this.#gathering.add(set, event, keyAt, reader);
       slice?.spend(1, bytes);
       this.#dirty.add(set);
       return bytes;
@@ -241,10 +254,12 @@ export class Publisher {
     this.#dirty.clear();
     this.gatheredEvents = 0;
     this.#gatheredBytes = 0;
+    this.#gathering = new Gathering(this.#store, this.#clock);
     return sets;
   }
 
   *#deliverAll(): Generator<number, void> {
+    const gathering = this.#gathering;
     for (const set of this.#takeGathered()) {
       const { revisions, eventCount } = set;
       const firstRevision = revisions[0] as number;
@@ -253,17 +268,18 @@ export class Publisher {
         // A sink may have closed its stream or another one in the meantime.
         if (watcher.set !== set || watcher.nextRevision > lastRevision) continue;
         this.deliveredEvents += eventCount;
-        const bytes = set.deliveryFor(watcher)?.byteLength ?? 0;
-        if (deliver(set, watcher) === 'heard') {
+        const delivery = set.deliveryFor(watcher);
+        if (delivery === undefined || gathering.offer(watcher, delivery, lastRevision + 1) === 'heard') {
           watcher.nextRevision = lastRevision + 1;
         } else {
           watcher.nextRevision = Math.max(watcher.nextRevision, firstRevision);
           this.#delegate.missed(watcher);
         }
-        yield 1 + bytes / bytesPerDelivery;
+        yield 1 + (delivery?.byteLength ?? 0) / bytesPerDelivery;
       }
       set.clear();
     }
+    gathering.close();
   }
 }
 

@@ -10,6 +10,10 @@ export class WatchEvent {
   readonly isDelete: boolean;
   /** The encoded KeyValue. */
   readonly kv: Uint8Array;
+  /** Whether a pack has a copy of it. */
+  isPacked = false;
+  /** The encodings that further packs share, without and with the previous version. */
+  shared: (Uint8Array | undefined)[] | undefined;
   #prevKv: Uint8Array | undefined;
   #isLookedUp = false;
 

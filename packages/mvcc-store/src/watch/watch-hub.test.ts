@@ -215,11 +215,13 @@ it('a compaction cancels only the watchers that it overtakes', async () => {
   slow.batchesMax = 1;
   store.put(put('a', '1'));
   expect(await heard(slow)).toEqual(['7@2: +a=1 2']);
-  for (let i = 2; i < 6; i++) store.put(put('a', `${i}`));
-  await opened.clock.runTurns();
+  for (let i = 2; i < 6; i++) {
+    store.put(put('a', `${i}`));
+    await opened.clock.runTurns();
+  }
   await settle(opened.clock, store.compact(5).done);
   slow.resume();
-  expect(await heard(slow)).toEqual(['7 compacted at 5']);
+  expect(await heard(slow)).toEqual(['7@3: +a=2 3', '7 compacted at 5']);
   listener.take();
   store.put(put('b', '6'));
   store.put(put('a', '7'));
@@ -254,7 +256,7 @@ it('a paused stream receives nothing, and catches up when resumed', async () => 
   expect(await heard()).toEqual([]);
   expect(hub.counts.slowWatchers).toBe(2);
   listener.resume();
-  expect((await heard()).sort()).toEqual(['0@5: +a=3 4', '1@5: +b=2 3, +b=4 5']);
+  expect((await heard()).sort()).toEqual(['0@4: +a=3 4', '1@5: +b=2 3, +b=4 5']);
   expect(hub.counts.slowWatchers).toBe(0);
   store.put(put('a', '5'));
   expect(await heard()).toEqual(['0@6: +a=5 6']);
@@ -497,14 +499,13 @@ it('a step through history is short, also if there are many changes to a revisio
   }
   const steps: number[] = [];
   const { visitHistory } = store;
-  store.visitHistory = (revision, visit) => {
+  store.visitHistory = (revision, visit, sub) => {
     let records = 0;
-    visitHistory.call(store, revision, (...record) => {
-      records++;
-      return visit(...record);
-    });
+    visitHistory.call(store, revision, (...record) => ++records > 0 && visit(...record), sub);
     steps.push(records);
   };
+  // Too many keys to look up in the index.
+  listener.watch(1, '1', '2', { startRevision: 1, withoutPuts: true });
   listener.watch(0, '99-119', '', { startRevision: 1 });
   expect(await heard()).toEqual(['0@101: +99-119= 101']);
   expect(steps.length).toBeGreaterThan(2);

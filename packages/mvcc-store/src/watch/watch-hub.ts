@@ -1,11 +1,13 @@
 import { type Clock, knob } from '@quorate/ports';
 import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol';
+import { Account, limits } from '@quorate/sharing';
 import type { Store } from '../store/store.ts';
 import { HistorySection } from './catch-up.ts';
 import { isDamage } from './history-reader.ts';
 import { HubStream, type StreamOwner } from './hub-stream.ts';
 import { Publisher } from './publisher.ts';
-import { deliver, Watcher } from './watcher.ts';
+import { WaitingEvents } from './waiting-events.ts';
+import { Watcher } from './watcher.ts';
 import { WatcherIndex } from './watcher-index.ts';
 
 /** Watchers that history is read for at the same time, which costs little more than reading it for one. */
@@ -14,6 +16,8 @@ const watchersPerSection = knob('watchersPerSection', 10_000, 1);
 const watchersPerTurn = knob('watchersPerTurn', 512, 1);
 /** Delivery stops for this turn at this many bytes, which sinks copy in a few milliseconds. */
 const passBytesMax = 16 * 1024 * 1024;
+/** The smallest section, as a share of the largest. */
+const sectionShareMin = 1 / 64;
 
 export interface WatchHubOptions {
   readonly store: Store;
@@ -36,7 +40,7 @@ export interface WatchCounts {
  * Delivers a store's changes to any number of watchers. Events of one turn are gathered and delivered together in the
  * next one, or at once with `flush`. They are encoded once for all watchers of the same keys. A watcher that starts in
  * the past, or whose stream was paused, is caught up from history before it joins the others. A slow reader therefore
- * takes no memory for events and delays no one else.
+ * takes only memory that nobody else needs, and delays no one.
  */
 export class WatchHub {
   readonly #store: Store;
@@ -46,6 +50,9 @@ export class WatchHub {
   readonly #stopListening: (() => void)[];
   readonly #streams = new Set<HubStream>();
   readonly #synced = new WatcherIndex();
+  readonly #waiting: WaitingEvents;
+  /** Streams whose sinks take the events that were kept for them. */
+  readonly #resumed = new Set<HubStream>();
   readonly #behind = new Set<Watcher>();
   /** Watchers that have fallen behind although their clients have been reading promptly. */
   readonly #promptBehind = new Set<Watcher>();
@@ -62,6 +69,7 @@ export class WatchHub {
   constructor({ store, clock }: WatchHubOptions) {
     this.#store = store;
     this.#clock = clock;
+    this.#waiting = new WaitingEvents(store.sharing, clock);
     this.#publisher = new Publisher(store, clock, this.#synced, {
       missed: (watcher) => this.#missed(watcher),
       failed: (watcher, error) => this.#giveUp(watcher, error),
@@ -76,6 +84,10 @@ export class WatchHub {
       revision: () => store.revision,
       nowMs: () => clock.monotonicMs(),
       catchUp: (watcher) => this.#catchUp(watcher),
+      resumed: (stream) => {
+        this.#resumed.add(stream);
+        void this.#catchUpAll();
+      },
       closed: (stream) => this.#streams.delete(stream),
     };
     this.#stopListening = [
@@ -128,9 +140,10 @@ export class WatchHub {
     return () => lag() / before;
   }
 
-  /** Opens a stream. The sink is never called from within a method of the source. */
-  open(sink: WatchSink): WatchSource {
-    const stream = new HubStream(this.#owner, sink);
+  /** Opens a stream for the client with this account. The sink is never called from within a method of the source. */
+  open(sink: WatchSink, account: Account = new Account()): WatchSource {
+    const context = { store: this.#store, clock: this.#clock, waiting: this.#waiting, account };
+    const stream = new HubStream(this.#owner, sink, context);
     this.#streams.add(stream);
     return stream;
   }
@@ -202,7 +215,7 @@ export class WatchHub {
     watcher.fellBehindMs = this.#clock.monotonicMs();
     this.#promptBehind.add(watcher);
     this.#leaveSynced(watcher);
-    watcher.stream.stall(watcher);
+    this.#catchUp(watcher);
   }
 
   /** As in etcd, the response to a request for progress follows the events of all writes before it. */
@@ -223,7 +236,7 @@ export class WatchHub {
 
   /** Its watchers are still behind, and get another one. */
   #dropSection(): void {
-    this.#section?.finish();
+    this.#section?.close();
     this.#section = undefined;
   }
 
@@ -243,24 +256,47 @@ export class WatchHub {
     if (this.#isCatchingUp) return;
     this.#isCatchingUp = true;
     const pace = this.#store.sharing.turns.pace();
-    while (this.#behind.size > 0 || this.#section !== undefined) {
+    while (this.#behind.size > 0 || this.#section !== undefined || this.#resumed.size > 0) {
       // Directly after a pass, while the disk is still known to be slow if that pass had to wait for it.
       if (this.#store.backend.isSlow) await this.#section?.fetch();
       await pace.pause();
+      this.#handKept();
       this.#runPass();
     }
     this.#isCatchingUp = false;
+  }
+
+  /** Hands some of the events that were kept to the streams that have resumed. */
+  #handKept(): void {
+    let [served, bytes] = [0, 0];
+    // A stream that takes more comes again at the end.
+    for (const stream of this.#resumed) {
+      if (served++ >= watchersPerTurn.max || bytes >= passBytesMax) return;
+      this.#resumed.delete(stream);
+      const delivery = stream.handNext();
+      if (delivery === undefined) continue;
+      this.#resumed.add(stream);
+      bytes += delivery.byteLength;
+      this.#eventCount += delivery.count;
+    }
   }
 
   /** Reads some history for watchers that are behind, or delivers some of what has been read. */
   #runPass(): void {
     if (!this.#section?.watchers.some((watcher) => this.#behind.has(watcher))) {
       const watchers = this.#takeForPass();
-      this.#section?.finish();
-      this.#section = watchers.length > 0 ? new HistorySection(this.#store, this.#clock, watchers) : undefined;
+      this.#dropSection();
+      if (watchers.length > 0)
+        this.#section = new HistorySection(this.#store, this.#clock, watchers, this.#sectionBytes);
     }
     if (this.#section === undefined || this.#readPast(this.#section)) return;
-    if (this.#section !== undefined && !this.#deliverHistory(this.#section)) this.#section = undefined;
+    if (this.#section !== undefined && !this.#deliverHistory(this.#section)) this.#dropSection();
+  }
+
+  /** A section may have to wait for its clients. Sections shrink as more of them do, so that they evict few others. */
+  get #sectionBytes(): number {
+    const bytesMax = this.#store.sharing.bytesMax(limits.history);
+    return Math.min(bytesMax, Math.max(bytesMax * sectionShareMin, this.#waiting.freeBytes / 2));
   }
 
   /** Delivers a section to some of its watchers. Returns false once all have it. */
@@ -274,10 +310,11 @@ export class WatchHub {
       // A sink may have closed its stream or another one in the meantime.
       if (!this.#behind.delete(watcher)) continue;
       const delivery = set?.deliveryFor(watcher);
-      if (set === undefined || delivery === undefined || deliver(set, watcher, revision) === 'heard') {
+      const nextRevision = Math.max(watcher.nextRevision, section.lastRevision + 1);
+      if (delivery === undefined || section.gathering.offer(watcher, delivery, nextRevision, revision) === 'heard') {
         bytes += delivery?.byteLength ?? 0;
         this.#eventCount += delivery?.count ?? 0;
-        watcher.nextRevision = Math.max(watcher.nextRevision, section.lastRevision + 1);
+        watcher.nextRevision = nextRevision;
       }
       this.#settle(watcher);
     }

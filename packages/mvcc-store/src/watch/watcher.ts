@@ -1,6 +1,6 @@
 import type { WatcherOptions, WatchSink } from '@quorate/protocol';
 import { keyText, rangeEndOf } from '../tree-index/key-text.ts';
-import { type Delivery, EventPack } from './event-pack.ts';
+import { type Delivery, EventPack, type Overflow } from './event-pack.ts';
 import type { ReadingSpeed } from './reading-speed.ts';
 import type { KeyAt, WatchEvent } from './watch-event.ts';
 
@@ -8,6 +8,7 @@ import type { KeyAt, WatchEvent } from './watch-event.ts';
 const prevKv = 1;
 const withoutDeletes = 2;
 const withoutPuts = 4;
+const withoutChunks = 8;
 
 const goldenRatio = (Math.sqrt(5) - 1) / 2;
 
@@ -21,14 +22,28 @@ interface Variant {
 /** A watcher receives changes as they happen, is being caught up, or waits for its stream to resume. */
 export type WatcherState = 'synced' | 'behind' | 'stalled';
 
+/** Whether a watcher received its events or missed them. */
+export type Outcome = 'heard' | 'missed';
+
+/** Events that are prepared for a watcher. */
+export interface Offer {
+  readonly delivery: Delivery;
+  /** For the response's header. */
+  readonly revision: number;
+  /** Where the watcher is once it has them. */
+  readonly nextRevision: number;
+  /** Whether the sink is to take them in chunks, if it can. */
+  readonly isStreamed: boolean;
+}
+
 /** The part of a watcher's stream that is needed to deliver events. */
 export interface WatcherStream {
   readonly sink: WatchSink;
   /** Whether the sink accepts no events until it resumes. */
   readonly isPaused: boolean;
   readonly speed: ReadingSpeed;
-  /** The sink accepts no more after a delivery of this many bytes. */
-  pause(bytes: number): void;
+  /** Hands events to the sink. A watcher that misses them must be set aside, and may get them when the sink resumes. */
+  offer(watcher: Watcher, offer: Offer): Outcome;
   /** Sets a watcher aside until the stream resumes. */
   stall(watcher: Watcher): void;
   /** Removes a watcher that has been cancelled. */
@@ -70,8 +85,18 @@ export class Watcher {
     this.variant =
       (options.withoutPuts ? withoutPuts : 0) +
       (options.withoutDeletes ? withoutDeletes : 0) +
-      (options.prevKv ? prevKv : 0);
+      (options.prevKv ? prevKv : 0) +
+      (stream.sink.streamedEvents === undefined ? withoutChunks : 0);
     this.nextRevision = nextRevision;
+  }
+
+  covers(key: string): boolean {
+    return this.isExact ? key === this.start : key >= this.start && (this.end === undefined || key < this.end);
+  }
+
+  /** Whether its filters let an event pass. */
+  wants(event: WatchEvent): boolean {
+    return passes(event, this.variant);
   }
 }
 
@@ -127,15 +152,16 @@ export class WatcherSet {
   }
 
   /** Adds an event for the watchers that the set has by then. Returns the bytes it takes. */
-  append(event: WatchEvent, keyAt: KeyAt): number {
+  append(event: WatchEvent, keyAt: KeyAt, overflow?: Overflow): number {
     if (this.revisions.at(-1) !== event.revision) this.revisions.push(event.revision);
     this.eventCount++;
     let bytes = 0;
     for (const variant of this.#variants) {
       const { options } = variant;
-      if ((options & (event.isDelete ? withoutDeletes : withoutPuts)) !== 0) continue;
+      if (!passes(event, options)) continue;
       variant.pack ??= new EventPack();
-      bytes += variant.pack.add(event, (options & prevKv) === 0 ? undefined : event.prevKv(keyAt));
+      const previous = (options & prevKv) === 0 ? undefined : event.prevKv(keyAt);
+      bytes += variant.pack.add(event, previous, (options & withoutChunks) === 0 ? overflow : undefined);
     }
     return bytes;
   }
@@ -156,24 +182,6 @@ export class WatcherSet {
   }
 }
 
-/** Whether a watcher received its events or missed them. */
-export type Outcome = 'heard' | 'missed';
-
-/**
- * Delivers the next events of a set to one of its watchers. `revision` is for the response's header; default: the
- * revision of the last event. If the stream is paused, the watcher misses the events, unless it wants none of them.
- */
-export function deliver(set: WatcherSet, watcher: Watcher, revision?: number): Outcome {
-  const { stream } = watcher;
-  const delivery = set.deliveryFor(watcher);
-  if (delivery === undefined) return 'heard';
-  if (stream.isPaused) return 'missed';
-  const { sink } = stream;
-  const at = revision ?? delivery.lastRevision;
-  const takesMore =
-    sink.packedEvents === undefined
-      ? sink.events(watcher.id, at, delivery.unpacked)
-      : sink.packedEvents(watcher.id, at, delivery);
-  if (!takesMore) stream.pause(delivery.byteLength);
-  return 'heard';
+function passes({ isDelete }: WatchEvent, options: number): boolean {
+  return (options & (isDelete ? withoutDeletes : withoutPuts)) === 0;
 }

@@ -40,13 +40,26 @@ export interface PackedEvents {
   readonly count: number;
 }
 
+/** Events in the same encoding, whose bytes are read as the client takes them. */
+export interface StreamedEvents {
+  readonly byteLength: number;
+  readonly count: number;
+  /**
+   * The next chunk, in consecutive parts; undefined after the last one. Call it when the client has taken the previous
+   * chunk. With `wholeEvents`, no event extends over two parts. If it rejects, the stream cannot go on.
+   */
+  read(wholeEvents?: boolean): Promise<readonly Uint8Array[] | undefined>;
+  /** Releases what the rest holds. Must be called in any case. */
+  close(): void;
+}
+
 /** Receives what the store has to report to a stream's watchers. */
 export interface WatchSink {
   /**
    * Events of one watcher in order, each an encoded `mvccpb.Event`. All events of a revision arrive in one batch, and
    * watchers with the same events get the same array. `revision` goes into the response's header. Returning false means
-   * that this batch was accepted, but no more may follow until `resume`. The store then catches the watchers up from
-   * its history instead of buffering events.
+   * that this batch was accepted, but no more may follow until `resume`. The store then keeps one more batch for each
+   * watcher if it has room, and catches the watchers up from its history.
    */
   events(watchId: bigint, revision: number, events: readonly Uint8Array[]): boolean;
   /**
@@ -54,6 +67,8 @@ export interface WatchSink {
    * with the same events get the same object.
    */
   packedEvents?(watchId: bigint, revision: number, events: PackedEvents): boolean;
+  /** The same for events that would take too much memory at once. Without it, the sink gets those whole. */
+  streamedEvents?(watchId: bigint, revision: number, events: StreamedEvents): boolean;
   /** A watcher (without an id: every watcher of the stream) has received everything up to this revision. */
   progressed?(revision: number, watchId?: bigint): void;
   /** The watcher needs history that was compacted up to `compactRevision`. The store has removed the watcher. */

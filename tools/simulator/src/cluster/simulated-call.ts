@@ -142,23 +142,34 @@ export class SimulatedCall implements StreamCall {
   }
 
   stream(message: StreamedMessage): void {
-    const collect = async () => {
-      const chunks: Uint8Array[] = [];
-      // The last chunk is held, as by a socket, while the next one is read.
-      let held: readonly Uint8Array[] = [];
-      for (;;) {
-        const parts = await message.read(held.reduce((sum, { length }) => sum + length, 0));
-        chunks.push(Buffer.concat(held));
-        if (!parts) break;
-        held = parts;
-        if (!this.#mayGoOn(streamPauseMsMax)) await this.drained();
-        if (this.ended) return message.close();
-      }
-      const whole = Buffer.concat(chunks);
-      if (whole.length !== message.length) throw new Error(`${whole.length} bytes are sent, not ${message.length}`);
-      this.respond(whole);
-    };
-    collect().catch((error) => this.fail(error));
+    this.#collect(message)
+      .then((whole) => whole && this.respond(whole))
+      .catch((error) => this.fail(error));
+  }
+
+  async writeStreamed(message: StreamedMessage): Promise<void> {
+    // The watchers of its stream fall behind meanwhile, as when it pauses.
+    this.#wasPaused = true;
+    const whole = await this.#collect(message);
+    if (whole) this.write(whole);
+  }
+
+  /** Undefined if the call ends meanwhile. */
+  async #collect(message: StreamedMessage): Promise<Uint8Array | undefined> {
+    const chunks: Uint8Array[] = [];
+    // The last chunk is held, as by a socket, while the next one is read.
+    let held: readonly Uint8Array[] = [];
+    for (;;) {
+      const parts = await message.read(held.reduce((sum, { length }) => sum + length, 0));
+      chunks.push(Buffer.concat(held));
+      if (!parts) break;
+      held = parts;
+      if (!this.#mayGoOn(streamPauseMsMax)) await this.drained();
+      if (this.ended) return void message.close();
+    }
+    const whole = Buffer.concat(chunks);
+    if (whole.length !== message.length) throw new Error(`${whole.length} bytes are sent, not ${message.length}`);
+    return whole;
   }
 
   write(message: EncodedMessage): boolean {

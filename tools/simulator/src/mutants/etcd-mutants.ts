@@ -86,9 +86,9 @@ export const etcdMutants: readonly Mutant[] = [
     known: 'etcd #17529',
     edits: [
       {
-        file: 'packages/mvcc-store/src/watch/publisher.ts',
-        find: 'watcher.nextRevision = Math.max(watcher.nextRevision, firstRevision);',
-        replace: 'watcher.nextRevision = lastRevision + 1; void firstRevision;',
+        file: 'packages/mvcc-store/src/watch/hub-stream.ts',
+        find: 'this.#kept.set(watcher, offer);',
+        replace: 'watcher.nextRevision = offer.nextRevision;',
       },
     ],
     scenario: { seed: 2, promises: ['watch: ordered and unique'] },

@@ -1,28 +1,31 @@
-import { type Http2Clock, type Http2Timer, systemClock } from '@quorate/http2';
+import { type Http2Timer, systemClock } from '@quorate/http2';
 import {
   FilterType,
   isOpenEnd,
   type PackedEvents,
-  type ResponseHeader,
+  type StreamedEvents,
   type WatchCreateRequest,
   type WatchRequest,
   type WatchSink,
   type WatchSource,
 } from '@quorate/protocol';
-import type { Slices } from '@quorate/sharing';
+import type { Holding, Slices } from '@quorate/sharing';
 import { accountOf } from '../../rpc/account-of.ts';
 import type { StreamCall } from '../../rpc/call.ts';
 import type { StreamReceiver } from '../../rpc/method.ts';
 import { RpcError } from '../../status/rpc-error.ts';
-import { StatusCode, statusCodeNames } from '../../status/status-code.ts';
+import { StatusCode } from '../../status/status-code.ts';
 import type { MemberView } from '../backend.ts';
-import { etcdError, toEtcdError } from '../etcd-errors.ts';
+import { etcdError } from '../etcd-errors.ts';
 import { headerAt } from '../response-header.ts';
 import { type EtcdServiceOptions, GRPC_OVERHEAD_BYTES } from '../service-options.ts';
+import { noMemoryReason, permissionDenied, reasonOf, revokedReason, tooLargeReason } from './cancel-reasons.ts';
+import { ProgressTimer } from './progress-timer.ts';
 import { RequestOrder } from './request-order.ts';
 import type { WatchBackend } from './watch-backend.ts';
 import type { WatchMeasures } from './watch-measures.ts';
-import { type EventsEncoder, encodeWatchResponse, splitEvents, type WatchResponseHead } from './watch-response.ts';
+import { WatchOutput } from './watch-output.ts';
+import { type EventsEncoder, encodeWatchResponse, type WatchResponseHead } from './watch-response.ts';
 
 /** The id in responses that concern no single watcher, or a watcher that could not be created. */
 const noWatcher = -1n;
@@ -42,11 +45,20 @@ const checkedPerMs = 20_000;
 /** How long the end of a revoked watcher waits for the stream's others to be revoked too, in milliseconds. */
 const revocationMs = 500;
 
+/** What a watcher takes in all layers, in bytes, and what its stream takes. Its keys are there twice. */
+const watcherBytes = 1536;
+const streamBytes = 4096;
+
+/** The largest message that gRPC clients can receive, in bytes, less the other fields of a response. */
+const eventsBytesMax = 2 ** 31 - 1024;
+
 const zeroKey = Uint8Array.of(0);
 
 interface Watcher {
   readonly fragment: boolean;
   readonly progressNotify: boolean;
+  /** What it is charged. */
+  readonly bytes: number;
   /** No events have been sent since the current progress interval began. */
   idle: boolean;
 }
@@ -58,6 +70,8 @@ interface Watcher {
 export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   readonly #member: MemberView;
   readonly #call: StreamCall;
+  readonly #output: WatchOutput;
+  readonly #holding: Holding | undefined;
   readonly #source: WatchSource;
   readonly #permit: NonNullable<WatchBackend['permit']>;
   readonly #options: EtcdServiceOptions;
@@ -90,6 +104,8 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     this.#call = call;
     this.#options = options;
     this.#events = events;
+    this.#output = new WatchOutput(call, options.maxRequestBytes + GRPC_OVERHEAD_BYTES);
+    this.#holding = options.sharing?.watchers.holdingOf(accountOf(call));
     this.#source = backend.open(this, call);
     this.#permit = (range, caller) => backend.permit?.(range, caller);
     this.#progress = new ProgressTimer(options, () => this.#notifyProgress());
@@ -99,6 +115,8 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
       this.#revocation?.cancel();
       this.#progress.stop();
       this.#source.close();
+      this.#output.close();
+      this.#holding?.release();
     });
   }
 
@@ -110,7 +128,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
 
   /** Resolves when the client has read enough to send the next request; undefined if it may do so now. */
   #untilRead(): Promise<void> | undefined {
-    return this.#unreadAnswers < unreadAnswersMax ? undefined : this.#call.drained();
+    return this.#unreadAnswers < unreadAnswersMax ? undefined : this.#output.drained();
   }
 
   #answer({ requestUnion }: WatchRequest): void | Promise<void> {
@@ -145,39 +163,46 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   }
 
   packedEvents(watchId: bigint, revision: number, events: PackedEvents): boolean {
+    return this.#takeEvents(watchId, revision, events);
+  }
+
+  streamedEvents(watchId: bigint, revision: number, events: StreamedEvents): boolean {
+    this.#output.adopt(events);
+    return this.#takeEvents(watchId, revision, events);
+  }
+
+  #takeEvents(watchId: bigint, revision: number, events: PackedEvents | StreamedEvents): boolean {
     const watcher = this.#watchers.get(watchId);
-    if (watcher === undefined) return !this.#paused;
-    const held = this.#options.beforeWatchEvents?.();
+    if (watcher === undefined) {
+      this.#output.discard(events);
+      return !this.#paused;
+    }
+    const isTooLarge = !watcher.fragment && events.byteLength > eventsBytesMax;
+    // The store is at work, so the watcher ends afterwards.
+    const held = isTooLarge ? Promise.resolve() : this.#options.beforeWatchEvents?.();
     if (held === undefined) return this.#sendEvents(watcher, watchId, revision, events);
     this.#hold(held, () => {
       // The id may belong to a different watcher by now.
-      if (this.#watchers.get(watchId) === watcher) this.#sendEvents(watcher, watchId, revision, events);
+      const isWanted = this.#watchers.get(watchId) === watcher;
+      if (isWanted && !isTooLarge) return void this.#sendEvents(watcher, watchId, revision, events);
+      this.#output.discard(events);
+      if (isWanted) this.#cancel(watchId, tooLargeReason);
     });
     return false;
   }
 
-  #sendEvents(watcher: Watcher, watchId: bigint, revision: number, events: PackedEvents): boolean {
+  #sendEvents(watcher: Watcher, watchId: bigint, revision: number, events: PackedEvents | StreamedEvents): boolean {
     const startedMs = performance.now();
     watcher.idle = false;
     const header = headerAt(this.#member, revision);
-    const bytesMax = this.#options.maxRequestBytes + GRPC_OVERHEAD_BYTES;
     const writable =
-      watcher.fragment && events.byteLength >= bytesMax
-        ? this.#sendFragments(header, watchId, splitEvents(events.parts, bytesMax))
-        : this.#call.write([this.#events.head(header, watchId), ...events.parts]);
+      watcher.fragment && events.byteLength >= this.#output.fragmentBytes
+        ? this.#output.writeFragments(header, watchId, events)
+        : this.#output.writeEvents(this.#events.head(header, watchId), events);
     const seconds = (performance.now() - startedMs) / 1000;
     this.#measures.events.observe(seconds);
     this.#measures.perEvent.observe(seconds / events.count);
     if (!writable) this.#pause();
-    return writable;
-  }
-
-  #sendFragments(header: ResponseHeader, watchId: bigint, pieces: readonly (readonly Uint8Array[])[]): boolean {
-    let writable = true;
-    for (const [index, piece] of pieces.entries()) {
-      const head = encodeWatchResponse({ header, watchId, fragment: index < pieces.length - 1 });
-      writable = this.#call.write([head, ...piece]);
-    }
     return writable;
   }
 
@@ -193,13 +218,13 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   }
 
   compacted(watchId: bigint, compactRevision: number): void {
-    if (!this.#watchers.delete(watchId)) return;
+    if (!this.#forget(watchId)) return;
     this.#send({ header: headerAt(this.#member, 0), watchId, canceled: true, compactRevision });
   }
 
   /** etcd would end the whole stream here. Its clients treat an unknown cancel reason as the end of this watch only. */
   failed(watchId: bigint, error: Error): void {
-    if (!this.#watchers.delete(watchId)) return;
+    if (!this.#forget(watchId)) return;
     if (error.message === permissionDenied || error.message === revokedReason) this.#revoke(watchId);
     else this.#sendCanceled(watchId, error.message);
   }
@@ -262,14 +287,17 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     // The call may have ended during the permission check.
     if (this.#call.ended) return;
     const { key, rangeEnd, startRevision, filters, prevKv, progressNotify, fragment } = request;
-    const reason = this.#reasonAgainst(request);
+    const bytes = watcherBytes + 2 * (key.length + rangeEnd.length);
+    const reason = this.#reasonAgainst(request) ?? this.#charge(bytes);
     if (reason !== undefined) {
       this.#refuse(reason);
       return;
     }
+    // The charge may have ended it.
+    if (this.#call.ended) return;
     const watchId = request.watchId === 0n ? this.#freeId() : request.watchId;
     if (this.#revoked.has(watchId)) this.#cancelRevoked();
-    this.#watchers.set(watchId, { fragment, progressNotify, idle: true });
+    this.#watchers.set(watchId, { fragment, progressNotify, bytes, idle: true });
     const current = this.#member.revision();
     const isLate = startRevision === 0 && revision < current;
     this.#send({ header: headerAt(this.#member, isLate ? revision : current), watchId, created: true });
@@ -295,16 +323,30 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     return undefined;
   }
 
+  /** Counts the memory of a new watcher, or returns why there is none. */
+  #charge(ownBytes: number): string | undefined {
+    const bytes = ownBytes + (this.#holding?.bytes === 0 ? streamBytes : 0);
+    if (this.#options.sharing?.hasRoomForWatcher(bytes) === false) return noMemoryReason;
+    this.#holding?.add(bytes);
+    return undefined;
+  }
+
+  /** Returns false if there is no such watcher. */
+  #forget(watchId: bigint): boolean {
+    this.#holding?.add(-(this.#watchers.get(watchId)?.bytes ?? 0));
+    return this.#watchers.delete(watchId);
+  }
+
   #freeId(): bigint {
     while (this.#watchers.has(this.#nextId)) this.#nextId++;
     return this.#nextId++;
   }
 
   /** Returns false if there is no such watcher. */
-  #cancel(watchId: bigint): boolean {
-    if (!this.#watchers.delete(watchId)) return false;
+  #cancel(watchId: bigint, reason?: string): boolean {
+    if (!this.#forget(watchId)) return false;
     this.#source.remove(watchId);
-    this.#sendCanceled(watchId);
+    this.#sendCanceled(watchId, reason);
     return true;
   }
 
@@ -353,7 +395,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
 
   #send(head: WatchResponseHead): void {
     const startedMs = performance.now();
-    if (!this.#call.write(encodeWatchResponse(head))) {
+    if (!this.#output.write(encodeWatchResponse(head))) {
       this.#pause();
       this.#unreadAnswers++;
     }
@@ -377,7 +419,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   #pause(): void {
     if (this.#paused) return;
     this.#paused = true;
-    void this.#call.drained().then(() => {
+    void this.#output.drained().then(() => {
       this.#paused = false;
       this.#unreadAnswers = 0;
       this.#resume();
@@ -387,60 +429,5 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   /** Resumes the store unless there is another reason to keep it paused. */
   #resume(): void {
     if (!this.#call.ended && !this.#paused && this.#held === undefined) this.#source.resume();
-  }
-}
-
-const permissionDenied = etcdError('permission-denied').message;
-
-/** Authentication errors that a cancelled watch reports by name, like damage. All others become "permission denied". */
-const namedReasons = new Set<string>([
-  etcdError('invalid-auth-token').message,
-  etcdError('auth-revision-old').message,
-  etcdError('user-empty').message,
-]);
-
-/** The reason for refusing a watch, in the format that etcd's clients look for. */
-function reasonOf(error: unknown): string {
-  const given = toEtcdError(error);
-  const isNamed = namedReasons.has(given.message) || given.code === etcdError('store-damaged').code;
-  const { code, message } = isNamed ? given : etcdError('permission-denied');
-  return `rpc error: code = ${statusCodeNames[code]} desc = ${message}`;
-}
-
-const revokedReason = reasonOf(etcdError('permission-denied'));
-
-/** etcd's shortest interval of progress notifications, in milliseconds. */
-const intervalMsMin = 100;
-
-/** Calls back at an interval, plus up to a tenth of it at random, so that many streams do not all send at once. */
-class ProgressTimer {
-  readonly #intervalMs: number;
-  readonly #clock: Http2Clock;
-  readonly #callback: () => void;
-  #timer: Http2Timer | undefined;
-
-  constructor({ watchProgressIntervalMs, clock = systemClock, random }: EtcdServiceOptions, callback: () => void) {
-    const share = random ? random.below(1000) / 1000 : Math.random();
-    this.#intervalMs = Math.max(intervalMsMin, watchProgressIntervalMs) * (1 + share / 10);
-    this.#clock = clock;
-    this.#callback = callback;
-  }
-
-  /**
-   * Starts the timer unless it is already running. It does not keep the process alive. An infinite interval never
-   * fires.
-   */
-  start(): void {
-    if (this.#intervalMs === Number.POSITIVE_INFINITY) return;
-    this.#timer ??= this.#clock.setTimer(this.#intervalMs, () => {
-      this.#timer = undefined;
-      this.start();
-      this.#callback();
-    });
-  }
-
-  stop(): void {
-    this.#timer?.cancel();
-    this.#timer = undefined;
   }
 }

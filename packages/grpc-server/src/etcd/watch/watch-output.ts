@@ -1,0 +1,111 @@
+import { InvariantError } from '@quorate/ports';
+import type { PackedEvents, ResponseHeader, StreamedEvents } from '@quorate/protocol';
+import { type EncodedMessage, messageBytes } from '../../message/framing.ts';
+import type { StreamCall } from '../../rpc/call.ts';
+import { RpcError } from '../../status/rpc-error.ts';
+import { StatusCode } from '../../status/status-code.ts';
+import { encodeWatchResponse, splitEvents } from './watch-response.ts';
+
+type Events = PackedEvents | StreamedEvents;
+
+/**
+ * Writes the responses of a Watch call in order, although some are sent as the client takes them. Each method that
+ * writes returns false if the next events should wait for `drained`.
+ */
+export class WatchOutput {
+  /** A fragment has fewer bytes of events, unless it has only one. */
+  readonly fragmentBytes: number;
+  readonly #call: StreamCall;
+  #open: Set<StreamedEvents> | undefined;
+  /** Resolves when all is written; undefined if it is. */
+  #last: Promise<void> | undefined;
+
+  constructor(call: StreamCall, fragmentBytes: number) {
+    this.#call = call;
+    this.fragmentBytes = fragmentBytes;
+  }
+
+  /** Closes the events once they are written or discarded, or the call has ended. */
+  adopt(events: StreamedEvents): void {
+    this.#open ??= new Set();
+    this.#open.add(events);
+  }
+
+  discard(events: Events): void {
+    if ('read' in events && this.#open?.delete(events)) events.close();
+  }
+
+  close(): void {
+    for (const events of this.#open ?? []) this.discard(events);
+  }
+
+  write(message: EncodedMessage): boolean {
+    return this.#last === undefined ? this.#call.write(message) : this.#later(() => void this.#call.write(message));
+  }
+
+  /** Writes one response. `head` has its other fields. */
+  writeEvents(head: Uint8Array, events: Events): boolean {
+    if (!('read' in events)) return this.write([head, ...events.parts]);
+    let before = [head];
+    const read = async () => {
+      const chunk = await readChunk(events, false);
+      const parts = chunk && [...before, ...chunk];
+      before = [];
+      return parts;
+    };
+    const close = () => this.discard(events);
+    return this.#later(async () => {
+      await this.#call.drained();
+      await this.#call.writeStreamed({ length: head.length + events.byteLength, summary: head, read, close });
+      close();
+    });
+  }
+
+  writeFragments(header: ResponseHeader, watchId: bigint, events: Events): boolean {
+    let unsentBytes = events.byteLength;
+    const fragmentsOf = (parts: readonly Uint8Array[]) =>
+      splitEvents(parts, this.fragmentBytes).map((piece) => {
+        unsentBytes -= messageBytes(piece);
+        return [encodeWatchResponse({ header, watchId, fragment: unsentBytes > 0 }), ...piece];
+      });
+    if (!('read' in events)) return fragmentsOf(events.parts).reduce((_, fragment) => this.write(fragment), true);
+    return this.#later(async () => {
+      while (unsentBytes > 0 && !this.#call.ended) {
+        await this.#call.drained();
+        for (const fragment of fragmentsOf((await readChunk(events, true)) ?? [])) this.#call.write(fragment);
+      }
+      await this.#call.drained();
+      this.discard(events);
+    });
+  }
+
+  /** Resolves when everything has been passed to the transport, or the call is over. */
+  async drained(): Promise<void> {
+    do {
+      if (this.#last !== undefined) await this.#last;
+      await this.#call.drained();
+    } while (this.#last !== undefined);
+  }
+
+  #later(write: () => void | Promise<void>): false {
+    const last = (this.#last ?? Promise.resolve())
+      .then(write)
+      .catch((error) => this.#call.fail(error))
+      .finally(() => {
+        if (this.#last === last) this.#last = undefined;
+      });
+    this.#last = last;
+    return false;
+  }
+}
+
+/** Whatever keeps the store from reading on, clients open the stream again, and resume after their last revision. */
+async function readChunk(events: StreamedEvents, wholeEvents: boolean): Promise<readonly Uint8Array[] | undefined> {
+  try {
+    return await events.read(wholeEvents);
+  } catch (error) {
+    if (!(error instanceof Error) || error instanceof InvariantError) throw error;
+    const message = `the events of a revision were cut off: ${error.message}`;
+    throw new RpcError(StatusCode.Unavailable, message, { cause: error });
+  }
+}

@@ -1,0 +1,75 @@
+import { assert, type Clock, knob, mark } from '@quorate/ports';
+import { limits } from '@quorate/sharing';
+import type { Store } from '../store/store.ts';
+import type { Delivery, Overflow } from './event-pack.ts';
+import { HeldRevision } from './held-revision.ts';
+import type { HistoryReader } from './history-reader.ts';
+import type { KeyAt, WatchEvent } from './watch-event.ts';
+import type { Outcome, Watcher, WatcherSet } from './watcher.ts';
+
+/** A delivery up to this many bytes is one frame of HTTP/2, so streaming it would gain nothing. */
+const smallDeliveryBytes = knob('smallDeliveryBytes', 16 * 1024, 40);
+
+/**
+ * Limits the memory of events that are prepared together. It takes no further revision once it is full. A revision
+ * cannot be cut, so what does not fit of the last one is only measured.
+ */
+export class Gathering {
+  readonly #store: Store;
+  readonly #clock: Clock;
+  readonly #fullBytes: number;
+  readonly #keptBytesMax: number;
+  #bytes = 0;
+  /** Bytes of large deliveries, counted once per watcher. */
+  #handedBytes = 0;
+  #held: HeldRevision | undefined;
+
+  constructor(store: Store, clock: Clock, fullBytes: number = store.sharing.bytesMax(limits.history)) {
+    this.#store = store;
+    this.#clock = clock;
+    this.#keptBytesMax = store.sharing.bytesMax(limits.keptEvents);
+    this.#fullBytes = Math.min(fullBytes, this.#keptBytesMax);
+  }
+
+  get isFull(): boolean {
+    return this.#bytes > this.#fullBytes;
+  }
+
+  /** Adds an event to a set, and returns the memory that this takes. `reader` is at the event, if one has read it. */
+  add(set: WatcherSet, event: WatchEvent, keyAt: KeyAt, reader?: HistoryReader): number {
+    const overflow = reader !== undefined && this.#bytes > this.#keptBytesMax ? this.#overflowAt(reader) : undefined;
+    const bytes = set.append(event, keyAt, overflow);
+    this.#bytes += bytes;
+    return bytes;
+  }
+
+  /** Offers a watcher its events up to `nextRevision`. `revision` is for the response's header. */
+  offer(watcher: Watcher, delivery: Delivery, nextRevision: number, revision: number = delivery.lastRevision): Outcome {
+    return watcher.stream.offer(watcher, { delivery, revision, nextRevision, isStreamed: this.#streams(delivery) });
+  }
+
+  /** Call it once every watcher has been offered its events, or they are given up. */
+  close(): void {
+    this.#held?.release();
+    this.#held = undefined;
+  }
+
+  /**
+   * A connection counts what waits on it as its own. Thousands that got the same megabyte at once would seem to fill
+   * the memory, so they take it in chunks.
+   */
+  #streams({ tail, byteLength }: Delivery): boolean {
+    if (tail !== undefined) return true;
+    if (byteLength <= smallDeliveryBytes.max) return false;
+    const isBeyond = this.#handedBytes > this.#keptBytesMax;
+    this.#handedBytes += byteLength;
+    return isBeyond;
+  }
+
+  #overflowAt({ revision, sub, floor }: HistoryReader): Overflow {
+    mark('the events of a revision do not fit into memory');
+    this.#held ??= new HeldRevision(this.#store, this.#clock, revision, floor);
+    assert(this.#held.revision === revision, 'a full gathering takes no further revision');
+    return { held: this.#held, sub };
+  }
+}

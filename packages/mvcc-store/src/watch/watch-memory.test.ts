@@ -1,0 +1,146 @@
+import { Database } from '@quorate/bbolt';
+import { turnKnobs } from '@quorate/ports';
+import { Account, limits, Sharing } from '@quorate/sharing';
+import { VirtualClock } from '@quorate/simulated-ports';
+import { afterEach, expect, it } from 'vitest';
+import { Backend } from '../backend/backend.ts';
+import { ChunkListener } from '../testdata/chunk-listener.ts';
+import { put, remove } from '../testdata/requests.ts';
+import { openTestStore, settle } from '../testdata/test-store.ts';
+import { WatchHub } from './watch-hub.ts';
+
+afterEach(() => turnKnobs());
+
+/** Of a megabyte, 30 KB are read at a time, 50 KB are kept of a revision, and 80 KB may wait. */
+async function openSmall() {
+  turnKnobs((name) => ({ firstEventChunkBytes: 4_000, eventChunkBytes: 8_000, smallDeliveryBytes: 2_000 })[name]);
+  const clock = new VirtualClock();
+  const sharing = new Sharing({ clock, processBytes: 1_000_000 });
+  const opened = await openTestStore({ clock, sharing });
+  const hub = new WatchHub(opened);
+  const fill = (keys: number, bytes: number) => {
+    for (let at = 0; at < keys; at++) opened.store.put(put(`k${100 + at}`, 'v'.repeat(bytes)));
+  };
+  /** Lets the listeners take all that there is. Returns the most that was charged meanwhile. */
+  const drain = async (...listeners: ChunkListener[]) => {
+    let charged = 0;
+    await clock.runTurns();
+    for (
+      let round = 0;
+      round < 10_000 && (hub.counts.slowWatchers > 0 || listeners.some((it) => it.isReading));
+      round++
+    ) {
+      charged = Math.max(charged, sharing.clients.bytes);
+      for (const listener of listeners) void listener.takeChunk();
+      await clock.advance(1);
+    }
+    return charged;
+  };
+  return { ...opened, sharing, hub, fill, drain };
+}
+
+const eventsIn = (heard: readonly string[]) => heard.flatMap((batch) => batch.split(', ')).length;
+
+it('history is read once for the watchers of a stream that pauses after each batch', async () => {
+  const { store, hub, drain } = await openSmall();
+  for (let at = 0; at < 500; at++) store.put(put(`k${100 + (at % 50)}/`, 'v'.repeat(500)));
+  const listener = new ChunkListener(hub);
+  listener.batchesMax = 1;
+  let records = 0;
+  const visitHistory = store.visitHistory.bind(store);
+  store.visitHistory = (revision, visit, sub) =>
+    visitHistory(revision, (...all) => ++records > 0 && visit(...all), sub);
+  for (let id = 0; id < 50; id++) listener.watch(id, `k${100 + id}/`, `k${100 + id}0`, { startRevision: 1 });
+  await drain(listener);
+  expect(eventsIn(listener.take())).toBe(500);
+  expect(records).toBeLessThan(600);
+});
+
+it('a watcher of few keys reads only its own records', async () => {
+  const { store, hub, fill, drain } = await openSmall();
+  for (let round = 0; round < 3; round++) fill(100, 1);
+  store.deleteRange(remove('k', 'l'));
+  const listener = new ChunkListener(hub);
+  let records = 0;
+  const visitHistory = store.visitHistory.bind(store);
+  store.visitHistory = (revision, visit, sub) =>
+    visitHistory(revision, (...all) => ++records > 0 && visit(...all), sub);
+  listener.watch(0, 'k150', '', { startRevision: 53, prevKv: true });
+  await drain(listener);
+  expect(listener.take()).toEqual(['0@302: +k150=v 152 (v), +k150=v 252 (v), -k150 302 (v)']);
+  expect(records).toBe(3);
+});
+
+it.each([1, 100])('overlapping ranges on %i streams share a large event, and it is charged once', async (streams) => {
+  const { store, hub, drain, sharing } = await openSmall();
+  const listeners = Array.from({ length: streams }, () => Object.assign(new ChunkListener(hub), { batchesMax: 1 }));
+  for (let id = 0; id < 100; id++) listeners[id % streams]?.watch(id, 'k', `k${101 + id}`);
+  store.put(put('k100', 'v'.repeat(20_000)));
+  const charged = await drain(...listeners);
+  expect(listeners.flatMap((listener) => listener.take())).toHaveLength(100);
+  expect(new Set(listeners.flatMap(({ blocks }) => [...blocks])).size).toBe(2);
+  expect(charged).toBeGreaterThan(20_000);
+  expect(charged).toBeLessThan(21_000);
+  expect(sharing.clients.bytes).toBe(0);
+});
+
+it.each([0, 102])(
+  'a revision beyond the memory reaches a watcher from %i whole, despite a compaction',
+  async (start) => {
+    const { store, clock, hub, fill, drain } = await openSmall();
+    turnKnobs((name) => ({ watchStepRecords: 20, eventChunkBytes: 8_000 })[name]);
+    fill(100, 5_000);
+    const listener = new ChunkListener(hub);
+    const watch = () => listener.watch(0, 'k', 'l', { prevKv: true, startRevision: start });
+    if (start === 0) watch();
+    store.deleteRange(remove('k', 'l'));
+    if (start > 0) watch();
+    await clock.runTurns();
+    store.put(put('other'));
+    const compacted = store.compact(store.revision).done;
+    expect(await drain(listener)).toBeLessThan(80_000);
+    const events = Array.from({ length: 100 }, (_, at) => `-k${100 + at} 102 (${'v'.repeat(5_000)})`);
+    expect(listener.take()).toEqual([`0@102: ${events.join(', ')}`]);
+    const before = clock.monotonicMs();
+    await settle(clock, compacted);
+    expect(clock.monotonicMs() - before).toBeLessThan(limits.slowStream.max);
+  },
+);
+
+it.each(['compacted', 'closed'])('a client that does not read such a revision is cut off: %s', async (code) => {
+  const { store, clock, hub, fill, drain } = await openSmall();
+  fill(100, 5_000);
+  store.deleteRange(remove('k', 'l'));
+  store.put(put('other'));
+  const listener = new ChunkListener(hub);
+  listener.watch(0, 'k', 'l', { prevKv: true, startRevision: 102 });
+  await clock.runTurns();
+  const database = Database.inMemory();
+  const replace = () => store.restore(new Backend({ database, clock, onFailure() {} }));
+  await settle(clock, code === 'compacted' ? store.compact(store.revision).done : replace());
+  await drain(listener);
+  expect(listener.take()).toEqual([]);
+  expect(listener.failure).toMatchObject({ code });
+});
+
+it('streams that do not read lose what was kept for them, and get it from the history later', async () => {
+  const { store, clock, hub, drain, sharing } = await openSmall();
+  const listeners = Array.from({ length: 20 }, () => Object.assign(new ChunkListener(hub), { batchesMax: 1 }));
+  for (const [id, listener] of listeners.entries()) {
+    listener.watch(id, `k${id}`);
+    for (const value of ['first', 'v'.repeat(10_000)]) {
+      store.put(put(`k${id}`, value));
+      await clock.runTurns();
+    }
+  }
+  expect(sharing.clients.bytes).toBeGreaterThan(70_000);
+  expect(sharing.clients.bytes).toBeLessThanOrEqual(80_000);
+  // A response takes the memory.
+  const response = sharing.answers.holdingOf(new Account());
+  sharing.answers.bytesMax = 100_000;
+  response.add(50_000);
+  await clock.runTurns();
+  expect([response.bytes, sharing.clients.bytes]).toEqual([50_000, 50_000]);
+  await drain(...listeners);
+  for (const listener of listeners) expect(eventsIn(listener.take())).toBe(2);
+});
