@@ -24,7 +24,7 @@ const simulate = (words: string) => `npm run --silent simulate -- ${words} --job
 const scenarios = (words: string) => `npm run --silent scenarios -- ${words}`;
 
 const browser = ['', '-any-etcd', '-cluster', '-editor', '-login', '-many-keys', '-million-keys', '-seen', '-secured'];
-const costliest = ['memory', 'site', ...browser.map((name) => `console${name}`)];
+const costliest = ['memory', 'watch-memory', 'site', ...browser.map((name) => `console${name}`)];
 const artifacts = ['release', 'acceptance', 'git-install', 'publish', 'drop-in-image', 'deploy', 'examples'];
 const slowFaults = ['failpoints', 'src/damage', 'bad-input', 'replacement', 'backup-s3'];
 const slowStories = ['upgrade', 'held-version', 'histories', 'e2e/keys', 'interop-cluster'];

@@ -76,7 +76,8 @@ it.each([200, 1024, 4096, 65_536])('with %i MiB, the budgets of clients fit into
 });
 
 it("a member's own buffers leave room for the program and for clients", () => {
-  const ofClients = /^(clients$|requests|largeRequests|jsonRequests|answers|stalledAnswers|reads)/;
+  const ofClients =
+    /^(clients$|requests|largeRequests|jsonRequests|answers|stalledAnswers|reads|watchers|waitingEvents)/;
   // These fill only while a disk hangs or another member is far behind, and count as data then.
   const inFaults = /^(appendBytes|proposals|unapplied|unwritten|walBacklog|retainedLogForSnapshot)$/;
   const percent = Object.entries(limits)

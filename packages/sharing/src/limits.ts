@@ -59,7 +59,7 @@ export const limits = {
   requestsOfClient: memory(128, 4, 'incomplete requests of one connection'),
   largeRequestsOfClient: memory(32, 2, 'requests above 64 KiB that one connection may send at the same time'),
   jsonRequests: memory(256, 7, 'JSON requests above 64 KiB that wait to be converted; further ones are refused'),
-  answers: memory(3072, 50, 'responses that are being built or wait for their clients'),
+  answers: memory(3072, 50, 'responses that are being built or wait for their clients, and watchers'),
   stalledAnswers: memory(1024, 12, 'responses for clients that have read nothing for three seconds'),
   answersOfClient: memory(1024, 12, 'responses that wait on one connection, before it may make no more requests'),
   reads: memory(256, 5, 'responses that are built in memory at the same time; beyond it, only the oldest continues'),

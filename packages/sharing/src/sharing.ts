@@ -53,7 +53,7 @@ export class Sharing {
     this.jsonRequests = this.#budget('unconverted_messages', limits.jsonRequests, this.clients);
     this.answers = this.#budget('unread_answers', limits.answers, this.clients);
     this.stalledAnswers = this.#budget('unread_answers', limits.stalledAnswers, this.answers);
-    this.watchers = this.#budget('watchers', limits.watchers, this.clients);
+    this.watchers = this.#budget('watchers', limits.watchers, this.answers);
     const setTimer = clock.setTimer?.bind(clock) ?? setSystemTimer;
     this.unread = new UnreadAnswers(this, setTimer);
     this.streams = new StreamedReads(this, setTimer, this.bytesMax(limits.chunks));

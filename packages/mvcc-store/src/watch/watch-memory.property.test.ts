@@ -27,17 +27,18 @@ async function runCase(random: SeededRandom) {
   const everything = new Listener(hub);
   everything.watch(0, 'k', 'l', { prevKv: true });
   const watchers = [];
+  const removed = new Set<number>();
   const compactions = [];
   const compacted = new Set<number>();
   for (let step = 0; step < 120; step++) {
-    const listener = listeners[random.below(3)];
+    const listener = listeners[random.below(3)] as ChunkListener;
     const choice = random.below(20);
     if (choice < 2 && !listener.failure) {
-      const [start, end] = [key(), ['', 'l', `${key()}~`][random.below(3)]];
+      const [start, end = ''] = [key(), ['', 'l', `${key()}~`][random.below(3)]];
       const startRevision = Math.max(store.compactRevision + 1, 2, store.revision + 1 - random.below(30));
       const options = { startRevision, prevKv: !random.oneIn(3), withoutPuts: random.oneIn(6) };
       listener.watch(watchers.length, start, end, options);
-      watchers.push({ listener, start, end: end || `${start}\0`, ...options, isRemoved: false });
+      watchers.push({ listener, start, end: end || `${start}\0`, ...options });
     } else if (choice < 6) store.put(put(key(), value()));
     else if (choice < 9)
       store.txn(
@@ -52,8 +53,8 @@ async function runCase(random: SeededRandom) {
     else if (choice < 19) await clock.advance(1);
     else if (random.oneIn(2) && watchers.length > 0) {
       const id = random.below(watchers.length);
-      watchers[id].listener.source.remove(BigInt(id));
-      watchers[id].isRemoved = true;
+      watchers[id]?.listener.source.remove(BigInt(id));
+      removed.add(id);
     } else if (hub.room() === undefined && store.revision > Math.max(1, store.compactRevision)) {
       await clock.advance(1);
       compacted.add(store.revision);
@@ -74,7 +75,7 @@ async function runCase(random: SeededRandom) {
   expect([store.sharing.clients.bytes, opened.failures]).toEqual([0, []]);
 
   const all = batchesOf(everything.heard, 0).flat();
-  for (const [id, { listener, start, end, startRevision, prevKv, withoutPuts, isRemoved }] of watchers.entries()) {
+  for (const [id, { listener, start, end, startRevision, prevKv, withoutPuts }] of watchers.entries()) {
     expect(listener.failure).toBeUndefined();
     const batches = batchesOf(listener.heard, id);
     const got = batches.flat();
@@ -85,7 +86,7 @@ async function runCase(random: SeededRandom) {
     const lacksPrevious = (event: string, at: number) =>
       !prevKv || (!got[at]?.endsWith(')') && compacted.has(revisionOf(event)));
     const expected = wanted.map((event, at) => (lacksPrevious(event, at) ? event.replace(/ \(v*\)$/, '') : event));
-    const hasEnded = isRemoved || listener.heard.some((line) => line.startsWith(`${id} compacted`));
+    const hasEnded = removed.has(id) || listener.heard.some((line) => line.startsWith(`${id} compacted`));
     expect(got).toEqual(hasEnded ? expected.slice(0, got.length) : expected);
     const next = [...batches.slice(1).map(([first]) => first), expected[got.length]];
     for (const [at, batch] of batches.entries()) expect(revisionOf(batch.at(-1))).not.toBe(revisionOf(next[at]));
