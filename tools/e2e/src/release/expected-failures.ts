@@ -56,6 +56,7 @@ export const expectedFailures: readonly ExpectedFailure[] = [
     names: /: saves from a member that is up to date, and deletes nothing/,
     change: '`snapshot save` reported success at a member that was cut off',
   },
+  { names: /gates\.test\.ts: a learner serves its status, snapshots/, change: 'Learners serve `MemberList`' },
 
   // A restore raises the revision.
   {

@@ -5,7 +5,7 @@ import type { ClusterMember } from '@quorate/snapshot';
 import { dataDiffers, describeOrigin } from '../../boot/origin.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Yielding } from './origin-rule.ts';
-import type { FoundRival } from './origin-survey.ts';
+import { type FoundRival, restoredApart } from './origin-survey.ts';
 
 /** What the commands in a message need to know of the member. */
 export interface Whereabouts {
@@ -30,8 +30,11 @@ export function yieldingText(reason: Yielding, member: Replica, where: Whereabou
     return `${found}. ${adviceOf({ key: 'two-clusters/founder', member: 'this member', id: name })}`;
   }
   const theirs = rival?.shown ?? {};
-  const isRestoredApart = origin.kind === 'restored' && dataDiffers(origin, theirs) && theirs.kind === 'restored';
-  const problem = isRestoredApart ? 'the members were restored from different data' : 'another cluster has this place';
+  // etcd shows no origin, but its history may have given it away.
+  const isRestoredApart =
+    (origin.kind === 'restored' && dataDiffers(origin, theirs) && theirs.kind === 'restored') ||
+    (rival !== undefined && member.gate.verdicts.get(rival.id)?.startsWith(restoredApart));
+  const problem = isRestoredApart ? restoredApart : 'another cluster has this place';
   const found =
     `${problem}, so this member does not serve. Its own cluster ${describeOrigin(origin)}. At ${rival?.urls} runs ` +
     `${cluster}, which ${describeOrigin(theirs)}. The data in ${directory} is unchanged`;

@@ -43,6 +43,8 @@ export function isAlone({ id, state, isFounding }: Replica): boolean {
   return voters.length === 1 && voters[0]?.id === id && !isFounding;
 }
 
+export const restoredApart = 'the members were restored from different data';
+
 /** Asks members and callers which cluster they belong to, and tells the gate whom it may admit. */
 export class OriginSurvey {
   /** Whether any response has ever come from another cluster, even if its survey is still waiting for others. */
@@ -122,7 +124,7 @@ export class OriginSurvey {
       () => true,
       (error) => String(error).includes('future revision'),
     );
-    const problem = `the members were restored from different data: only one of them begins at revision ${revision}`;
+    const problem = `${restoredApart}: only one of them begins at revision ${revision}`;
     return lacks ? `${problem}. Restore all of them from the same snapshot, with the same program` : undefined;
   }
 

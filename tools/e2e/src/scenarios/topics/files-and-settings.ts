@@ -85,7 +85,7 @@ export const filesAndSettings: readonly Scenario[] = [
     async run(world) {
       const files = await tlsFiles();
       const member = await world.single({
-        flags: [...files.memberFlags('server', 90), ...files.memberFlags('peer', 90)],
+        flags: [...files.memberFlags('server', 90).slice(0, 2), ...files.memberFlags('peer', 90)],
       });
       hang(world, dirname(files.ca));
       if (world.kind === 'quorate') await member.log.waitFor('a file system does not respond', 60_000);
