@@ -161,7 +161,8 @@ it('a flipped bit anywhere in random databases, some begun by etcd, is harmless 
 /** Writes to a database, and returns the positions of all bytes in used pages that have a trailer. */
 async function writeAtRandom(disk: SimulatedDisk, random: SeededRandom): Promise<number[]> {
   const db = await Database.open({ disk, path, pageSize });
-  const shape = drawShape(random);
+  // Every byte of the file is listed.
+  const shape = { ...drawShape(random), largeBytes: undefined };
   const model = new ModelBucket();
   for (let commit = 0; commit < 3; commit++) {
     const tx = db.beginWrite();

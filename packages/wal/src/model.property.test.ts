@@ -1,5 +1,5 @@
 import type { Entry, HardState } from '@quorate/protocol';
-import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
+import { largeValueSizes, SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { Wal } from './index.ts';
 import { committedEntries } from './internal.ts';
@@ -14,6 +14,7 @@ const told = (entries: readonly Entry[]) => entries.map(({ index, term, data }) 
 class Model {
   readonly #random: SeededRandom;
   readonly #place: { disk: SimulatedDisk; directory: string; segmentBytes: number; clock: VirtualClock };
+  readonly #largeBytes: () => number | undefined;
   #wal!: Wal;
   #snapshot = origin;
   /** The entries after the snapshot. */
@@ -23,6 +24,7 @@ class Model {
 
   constructor(random: SeededRandom) {
     this.#random = random;
+    this.#largeBytes = largeValueSizes(random, 100);
     const segmentBytes = [100, 500, 2_000, 20_000][random.below(4)] as number;
     this.#place = { disk: new SimulatedDisk(), directory, segmentBytes, clock: new VirtualClock() };
   }
@@ -74,7 +76,8 @@ class Model {
   }
 
   #extend(after: number, state?: HardState): void {
-    this.#append(state, someEntries(this.#between(1, 6), after, (state ?? this.#state).term, this.#random.below(150)));
+    const [count, usualBytes] = [this.#between(1, 6), this.#random.below(150)];
+    this.#append(state, someEntries(count, after, (state ?? this.#state).term, this.#largeBytes() ?? usualBytes));
   }
 
   #overwrite(): void {

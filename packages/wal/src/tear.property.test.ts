@@ -1,5 +1,5 @@
 import { Entry } from '@quorate/protocol';
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { largeValueSizes, SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { Wal } from './index.ts';
 import { directory, metadata } from './testdata/history.ts';
@@ -14,11 +14,12 @@ it('whatever a power cut leaves of the unsynced writes, the log is not damaged a
     await disk.makeDirectory('/data');
     disk.settle();
     const wal = await Wal.create({ disk, directory, metadata, segmentBytes: 500 + random.below(6_000) });
+    const largeBytes = largeValueSizes(random, 60);
     let index = 0;
     const append = (count: number) => {
       const entries = Array.from({ length: count }, () => {
         // Values of zeros, with or without a few other bytes, are the hardest to tell from lost sectors.
-        const data = new Uint8Array(random.below(random.below(2) === 0 ? 40 : 1_500));
+        const data = new Uint8Array(largeBytes() ?? random.below(random.below(2) === 0 ? 40 : 1_500));
         data.fill(1 << random.below(8), random.below(data.length + 1), random.below(data.length + 1));
         return Entry.create({ term: 1, index: ++index, data });
       });

@@ -1,4 +1,4 @@
-import type { SeededRandom } from '@quorate/simulated-ports';
+import { largeValueSizes, type SeededRandom } from '@quorate/simulated-ports';
 import type { WriteBucket } from '../api/bucket.ts';
 import type { WriteTransaction } from '../api/transaction.ts';
 import { ModelBucket, toKey } from './model.ts';
@@ -7,6 +7,8 @@ import { ModelBucket, toKey } from './model.ts';
 export interface HistoryShape {
   readonly keySpace: number;
   readonly valueBytesMax: number;
+  /** Now and then, the size of a far larger value. */
+  readonly largeBytes?: (() => number | undefined) | undefined;
   readonly deleteShare: number;
   readonly bucketShare: number;
   readonly increasing: boolean;
@@ -18,6 +20,7 @@ export function drawShape(random: SeededRandom, deletesMany = true): HistoryShap
   return {
     keySpace: [8, 60, 600, 5000][random.below(4)] as number,
     valueBytesMax: [4, 60, 400, 3000][random.below(4)] as number,
+    largeBytes: largeValueSizes(random, 150),
     deleteShare: [0, 20, 50, 70][random.below(4)] as number,
     bucketShare: [0, 2, 15][random.below(3)] as number,
     increasing: random.below(4) === 0,
@@ -51,7 +54,8 @@ export function mutate(
     } else {
       const key = shape.increasing ? `i${String(shape.nextIncreasing++).padStart(12, '0')}` : drawKey(shape, random);
       if (!(at.entries.get(key) instanceof ModelBucket)) {
-        const value = new Uint8Array(random.below(shape.valueBytesMax)).fill(random.below(256));
+        const usualBytes = random.below(shape.valueBytesMax);
+        const value = new Uint8Array(shape.largeBytes?.() ?? usualBytes).fill(random.below(256));
         bucket.put(toKey(key), value);
         at.entries.set(key, value);
       }

@@ -1,6 +1,6 @@
 import { crc32c } from '@quorate/crc32c';
 import { isTombstoneKey, mainOf, revisionKey } from '@quorate/protocol';
-import { SeededRandom } from '@quorate/simulated-ports';
+import { largeValueSizes, SeededRandom } from '@quorate/simulated-ports';
 import { expect, it, vi } from 'vitest';
 import { put, remove } from '../testdata/requests.ts';
 import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
@@ -13,9 +13,10 @@ const hashOf = (test: TestStore, range: RevisionRange, costBytesMax?: number) =>
 async function filled(seed: number): Promise<TestStore> {
   const test = await openTestStore({ compactionBatchMax: 10, compactionPauseMs: 10 });
   const random = new SeededRandom(seed);
+  const largeBytes = largeValueSizes(random, 100);
   while (test.store.revision < 200) {
     const key = `k${random.below(8)}`;
-    if (random.below(4) > 0) test.store.put(put(key, 'v'.repeat(random.below(400))));
+    if (random.below(4) > 0) test.store.put(put(key, 'v'.repeat(largeBytes() ?? random.below(400))));
     else test.store.deleteRange(remove(key, random.below(3) === 0 ? 'l' : ''));
   }
   return test;

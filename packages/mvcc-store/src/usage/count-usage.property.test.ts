@@ -8,6 +8,7 @@ import {
   prefixEnd,
 } from '@quorate/protocol';
 import { prefixLength } from '@quorate/protocol/internal';
+import { largeValueSizes } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import type { Store } from '../store/store.ts';
 import { bytes, openTestStore, printedSeed, settle, text } from '../testdata/test-store.ts';
@@ -76,6 +77,7 @@ function expectLevel(usage: KeyUsage, keys: readonly [string, Counts][], limits:
 
 it('agrees with the records after random writes, compactions, restarts and snapshots', async () => {
   const { random } = printedSeed('usage');
+  const largeBytes = largeValueSizes(random, 100);
   const randomKey = () => Array.from({ length: 1 + random.below(4) }, () => parts[random.below(parts.length)]).join('');
   for (let round = 0; round < rounds; round++) {
     const options = { meteredPrefixes: metered.map(bytes) };
@@ -85,7 +87,7 @@ it('agrees with the records after random writes, compactions, restarts and snaps
       const { store, clock } = test;
       const key = bytes(known[random.below(known.length)] as string);
       const dice = random.below(100);
-      if (dice < 70) store.put(PutRequest.create({ key, value: random.bytes(random.below(300)) }));
+      if (dice < 70) store.put(PutRequest.create({ key, value: new Uint8Array(largeBytes() ?? random.below(300)) }));
       else if (dice < 82) store.deleteRange(DeleteRangeRequest.create({ key }));
       else if (dice < 85) store.deleteRange(DeleteRangeRequest.create({ key, rangeEnd: prefixEnd(key) }));
       else if (dice < 90) {

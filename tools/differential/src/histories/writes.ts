@@ -23,7 +23,8 @@ export function putNew(cluster: Cluster, machine: Machine, timeoutMs?: number): 
 /** Puts a new key, or overwrites or deletes an old one. Rejects unless that is acknowledged. */
 export function writeAny(cluster: Cluster, machine: Machine, choose: Chooser, timeoutMs?: number): Promise<void> {
   const key = `reused/${choose.below(reusedKeys)}`;
-  const text = String(cluster.ledger.nextNumber()).padEnd(choose.oneOf([0, 0, 100, 5_000]), '.');
+  const bytes = choose.percent(0.5) ? choose.below(1_570_000 >>> choose.below(4)) : choose.oneOf([0, 0, 100, 5_000]);
+  const text = String(cluster.ledger.nextNumber()).padEnd(bytes, '.');
   const value = choose.percent(30) ? undefined : text;
   const isInDoubt = (cluster.ledger.keys.get(key)?.length ?? 0) > 1;
   return isInDoubt ? putNew(cluster, machine, timeoutMs) : write(cluster, machine, key, value, timeoutMs);

@@ -47,18 +47,19 @@ export function drawKeyRange(chooser: Chooser): KeyRange {
 }
 
 /** The largest request allowed, in bytes. Both servers are started with this limit, which makes it cheap to exceed. */
-export const requestBytesMax = 64 * 1024;
+export const requestBytesMax = 1_572_864;
 
 /**
- * Picks a value: usually a few bytes from a small set, sometimes nothing, a few KB, nearly the largest allowed, or too
- * much.
+ * Picks a value: usually a few bytes from a small set, sometimes nothing, a few KB, rarely any size up to the largest
+ * allowed, or too much.
  */
 export function drawValue(chooser: Chooser): Uint8Array {
   const length = chooser.weighted([
-    [8, 0],
-    [80, 1 + chooser.below(3)],
-    [30, chooser.below(300)],
-    [4, 4_000],
+    [32, 0],
+    [320, 1 + chooser.below(3)],
+    [120, chooser.below(300)],
+    [16, 4_000],
+    [4, chooser.below(requestBytesMax >>> chooser.below(8))],
     [1, requestBytesMax - 8_000],
     [1, requestBytesMax + 1_000],
   ]);

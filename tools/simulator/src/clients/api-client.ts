@@ -68,7 +68,7 @@ export class ApiClient extends Client {
     const { requests, random } = this;
     switch (action) {
       case 'put':
-        return this.call('Put', requests.put());
+        return this.call('Put', requests.lonePut());
       case 'deletion':
         return this.call('DeleteRange', requests.deletion());
       case 'txn':

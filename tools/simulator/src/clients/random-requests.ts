@@ -9,7 +9,7 @@ import {
   type RequestOp,
   TxnRequest,
 } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import { largeValueSizes, type SeededRandom } from '@quorate/simulated-ports';
 import { boundsOf, textOf } from '../model/key-model.ts';
 import type { StateModel } from '../model/state-model.ts';
 import type { Settings } from '../run/settings.ts';
@@ -40,6 +40,8 @@ export class RandomRequests {
   readonly #model: StateModel;
   readonly #settings: Settings;
   readonly #name: string;
+  readonly #largeBytes: () => number | undefined;
+  #largeLeft: number;
   #written = 0;
 
   constructor(name: string, random: SeededRandom, { model, settings }: { model: StateModel; settings: Settings }) {
@@ -47,6 +49,8 @@ export class RandomRequests {
     this.#random = random;
     this.#model = model;
     this.#settings = settings;
+    this.#largeBytes = largeValueSizes(random, 4);
+    this.#largeLeft = settings.largeValues;
   }
 
   pick<T>(choices: readonly T[]): T {
@@ -140,6 +144,15 @@ export class RandomRequests {
     const lease = !ignoreLease && this.#model.latest.leases.size > 0 && random.oneIn(3) ? this.lease() : 0n;
     const prevKv = random.oneIn(3);
     return PutRequest.create({ key: latin1(key), value: latin1(value), lease, prevKv, ignoreValue, ignoreLease });
+  }
+
+  /** A put that is a request by itself, so that its value may be as large as any. */
+  lonePut(): PutRequest {
+    const put = this.put();
+    const bytes = this.#largeLeft > 0 && put.value.length > 0 ? this.#largeBytes() : undefined;
+    if (bytes === undefined) return put;
+    this.#largeLeft--;
+    return { ...put, value: latin1(textOf(put.value).padEnd(bytes, '.')) };
   }
 
   deletion(): DeleteRangeRequest {

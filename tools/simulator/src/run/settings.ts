@@ -93,6 +93,8 @@ export interface Settings {
   readonly outage: number;
   /** The largest value in a burst, in bytes. */
   readonly valueBytesMax: number;
+  /** How many values of up to the limit of a request each client of the whole API may put. */
+  readonly largeValues: number;
   /** A copy of a disk is recovered in one of so many new situations; see `DiskCheck`. */
   readonly recoveryOdds: number;
   /** The number of users whose permissions an administrator keeps changing. If it is 0, authentication stays off. */
@@ -177,7 +179,6 @@ export function settingsOf(random: SeededRandom, given: Partial<Settings> = {}):
     batchIntervalMs: pick(random, [10, 100, 500, 500]),
     batchOperationsMax: pick(random, [1, 20, 10_000, 10_000, 10_000]),
     compactionBatchMax: extremeOr(1, [5, 50, 1000]),
-    quotaBytes: 3 * 2 ** 20,
     keyClients: 1 + random.below(2),
     watchers: random.below(3),
     leaseHolders: random.below(3),
@@ -214,6 +215,7 @@ export function settingsOf(random: SeededRandom, given: Partial<Settings> = {}):
     leaseDrill: leaseDrillOf(random.fork('lease drill')),
     stopDrills: random.fork('stop drills').oneIn(6) ? 3 : 0,
     ...flagsOf(random.fork('flags')),
+    ...largeValuesOf(random.fork('large values'), given),
     ...(busy > 0 ? busyOf(random.fork('busy settings')) : random.below(100) < extremePercent / 2 ? quiet : {}),
   };
 }
@@ -278,6 +280,12 @@ function ageOf(random: SeededRandom): Pick<Settings, 'firstIndex' | 'firstRevisi
   return random.oneIn(3)
     ? { firstIndex: nearLimit(), firstRevision: nearLimit() }
     : { firstIndex: 0, firstRevision: 1 };
+}
+
+/** They make a run slow, and need a larger quota. */
+function largeValuesOf(random: SeededRandom, given: Partial<Settings>): Pick<Settings, 'largeValues' | 'quotaBytes'> {
+  const largeValues = given.largeValues ?? (random.oneIn(10) ? 4 : 0);
+  return { largeValues, quotaBytes: (3 + 6 * largeValues) * 2 ** 20 };
 }
 
 /** Those at a distance take seconds. */
