@@ -237,11 +237,11 @@ export class Database {
   }
 
   /**
-   * Rewrites the file without its free pages, in slices, while reads and writes continue. Afterwards `sizeBytes` is
-   * close to the previous `sizeInUseBytes`. The database switches to the new file when a write transaction ends, or at
-   * once if none with changes is open. An open transaction with changes can therefore delay it indefinitely. Commits
-   * made after the switch become durable once the new file has replaced the old one. Read transactions that began
-   * earlier remain valid.
+   * Rewrites the file without its free pages, in slices, while reads and writes continue. The leaves are packed into
+   * as few pages as possible. If the copy is larger nevertheless, the file stays, and its free pages are overwritten.
+   * The database switches to the new file when a write transaction ends, or at once if none with changes is open. An
+   * open transaction with changes can therefore delay it indefinitely. Commits made after the switch become durable
+   * once the new file has replaced the old one. Read transactions that began earlier remain valid.
    *
    * Rejects with DatabaseError `defragment-in-progress`, `read-only` or `defragment-failed`, or with the error that
    * stopped it. In that case the temporary file is removed and the database is unchanged. The exception is an error
@@ -260,11 +260,16 @@ export class Database {
     this.#defragmentation = defragment(this.#defragmentHost(), options);
     try {
       const result = await this.#defragmentation;
-      this.#retired.replaced(old, options.clock);
+      if (this.#store !== old) this.#retired.replaced(old, options.clock);
       return result;
     } finally {
       this.#defragmentation = undefined;
     }
+  }
+
+  /** While this is so, no page that a commit replaces can be reused, so work that can wait should. */
+  get isDefragmenting(): boolean {
+    return this.#defragmentation !== undefined;
   }
 
   /** Resolves when the replaced files that nobody reads have been freed. `close` frees them at once. */
@@ -358,7 +363,17 @@ export class Database {
         this.#writerWatch = callback;
       },
       switchTo: (store) => this.#switchTo(store),
+      wipeFreePages: () => this.#wipeFreePages(),
     };
+  }
+
+  #wipeFreePages(): void {
+    const wiper = new Writer(this.#store, Number.POSITIVE_INFINITY, () => undefined);
+    wiper.wipeFreePages();
+    // A failure is recorded in the store.
+    wiper.commit().catch(() => undefined);
+    this.#writer?.rebase(this.#store);
+    this.#store.reclaim();
   }
 
   #switchTo(store: PageStore): void {

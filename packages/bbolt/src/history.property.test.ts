@@ -7,8 +7,8 @@ import { drawShape, mutate } from './testdata/history.ts';
 import { ModelBucket, requireSame } from './testdata/model.ts';
 import { problemsOf } from './testdata/problems-of.ts';
 
-// So that transactions have full leaves both with and without a place in the file.
-beforeEach(() => turnKnobs((name) => (name === 'unplacedPages' ? 1 : undefined)));
+// So that transactions have full leaves both with and without a place in the file, and often begin a new leaf.
+beforeEach(() => turnKnobs((name, small) => (['unplacedPages', 'closedLeafSpan'].includes(name) ? small : undefined)));
 afterEach(() => turnKnobs());
 
 const histories = process.env.QUORATE_CASES === 'many' ? 1000 : 40;

@@ -6,17 +6,28 @@ import { Tree, type TreeContext, topRoot } from '../tree/tree.ts';
 import { applyDifference, type BucketVersion } from './difference.ts';
 import type { Target } from './target.ts';
 
+/** Progress is reported whenever this many pages have been read. */
+const progressPages = 1000;
+
+export interface CatchUpHooks {
+  /** Called after every step. Throws to stop the work. */
+  readonly onStep?: () => void;
+  readonly onProgress: (readBytes: number) => void;
+}
+
 /** Applies the commits of a database to its copy. */
 export class CatchUp {
   readonly target: Target;
   readonly #pages = new PageBitmap();
   /** A reader of the commit that the target has reached. */
   #at: Reader | undefined;
-  readonly #onPage: () => void;
+  readonly #hooks: CatchUpHooks;
+  #readPages = 0;
+  #reportedPages = 0;
 
-  constructor(target: Target, onPage: () => void) {
+  constructor(target: Target, hooks: CatchUpHooks) {
     this.target = target;
-    this.#onPage = onPage;
+    this.#hooks = hooks;
   }
 
   get transactionId(): number {
@@ -28,8 +39,13 @@ export class CatchUp {
    * the next one.
    */
   async follow(to: Reader, pace: Pace): Promise<void> {
-    for (const _ of this.#step(to)) {
-      this.#onPage();
+    for (const pages of this.#step(to)) {
+      this.#hooks.onStep?.();
+      this.#readPages += pages;
+      if (this.#readPages >= this.#reportedPages + progressPages) {
+        this.#reportedPages = this.#readPages;
+        this.#hooks.onProgress(this.#readPages * to.store.pageSize);
+      }
       if (this.target.isCommitDue) {
         await this.target.commit();
       }
@@ -51,7 +67,7 @@ export class CatchUp {
     this.#at = undefined;
   }
 
-  *#step(to: Reader): Generator<void> {
+  *#step(to: Reader): Generator<number> {
     const from = this.#at;
     this.#at = to;
     try {

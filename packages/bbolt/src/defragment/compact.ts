@@ -27,13 +27,7 @@ export async function compact(options: CompactOptions): Promise<DefragmentResult
   try {
     const total = store.latest.highWater * store.pageSize;
     const target = await Target.inFile(disk, to, store.pageSize);
-    let copiedPages = 0;
-    const catchUp = new CatchUp(target, () => {
-      copiedPages++;
-      if (copiedPages % 1000 === 0) {
-        options.onProgress?.(copiedPages * store.pageSize, total);
-      }
-    });
+    const catchUp = new CatchUp(target, { onProgress: (bytes) => options.onProgress?.(bytes, total) });
     try {
       await catchUp.follow(new Reader(store, () => undefined), new Turns(options.clock).pace());
       await target.flushed();

@@ -34,13 +34,15 @@ export interface DefragmentHost {
   onWriterEnd(callback: (pagesWritten: number) => void): void;
   /** Switches to `store` for all new transactions, and for an open write transaction without changes. */
   switchTo(store: PageStore): void;
+  /** Commits over all free pages. No write transaction with changes may be open. */
+  wipeFreePages(): void;
 }
 
 /**
  * Rewrites a database without its free pages. It copies the latest commit in slices, then the changes committed in the
  * meantime, and repeats this until the copy is up to date at the end of a commit. At that point the database switches
  * to the copy. Commits to it are acknowledged only once it has durably replaced the old file, so a crash leaves a
- * complete file either way.
+ * complete file either way. If the copy is larger, as it can be by a few pages where nothing was free, it is discarded.
  */
 export async function defragment(host: DefragmentHost, options: DefragmentOptions): Promise<DefragmentResult> {
   const { store, disk, path, failpoints } = host;
@@ -53,14 +55,10 @@ export async function defragment(host: DefragmentHost, options: DefragmentOption
       : await Target.inFile(disk, options.tempPath, store.pageSize).catch((error) => {
           throw error instanceof DiskError ? copyFailed(host, error) : error;
         });
-  let copiedPages = 0;
-  const usedPages = store.latest.highWater - store.free.freeCount;
-  const catchUp = new CatchUp(target, () => {
-    host.requireUsable();
-    copiedPages++;
-    if (copiedPages % 1000 === 0) {
-      options.onProgress?.(Math.min(copiedPages, usedPages) * store.pageSize, usedPages * store.pageSize);
-    }
+  const usedBytes = (store.latest.highWater - store.free.freeCount) * store.pageSize;
+  const catchUp = new CatchUp(target, {
+    onStep: () => host.requireUsable(),
+    onProgress: (bytes) => options.onProgress?.(Math.min(bytes, usedBytes), usedBytes),
   });
   try {
     await failpoints?.hit('defragBeforeCopy');
@@ -72,8 +70,13 @@ export async function defragment(host: DefragmentHost, options: DefragmentOption
     const { failure } = target.store.commits;
     throw failure !== undefined && error === failure ? copyFailed(host, failure.cause) : error;
   }
-  const { latest } = target.store;
-  await replaceFile(host, target, options.tempPath);
+  const { latest } = host.store;
+  if (host.store === store) {
+    await target.discard(disk, options.tempPath).catch(() => undefined);
+    await store.flushed();
+  } else {
+    await replaceFile(host, target, options.tempPath);
+  }
   return { sizeBytesBefore, sizeBytesAfter: latest.highWater * latest.pageSize };
 }
 
@@ -90,7 +93,7 @@ function copyFailed({ path, store }: DefragmentHost, cause: unknown): DatabaseEr
   );
 }
 
-/** Catches up with the database until the switch is made. Returns in the same turn as the switch. */
+/** Catches up with the database, and switches unless the copy is larger. Returns in the same turn as the switch. */
 async function follow(host: DefragmentHost, catchUp: CatchUp, pace: Pace): Promise<void> {
   for (let round = 0; ; round++) {
     host.requireUsable();
@@ -110,7 +113,7 @@ async function follow(host: DefragmentHost, catchUp: CatchUp, pace: Pace): Promi
   }
 }
 
-/** Resolves to true if the switch was made, or to false if the commit was too large to copy in one turn. */
+/** Resolves to true if it has caught up, or to false if the commit was too large to copy in one turn. */
 function switchAtNextCommit(host: DefragmentHost, catchUp: CatchUp, pagesMax: number): Promise<boolean> {
   return new Promise((resolve, reject) => {
     host.onWriterEnd((pagesWritten) => {
@@ -137,11 +140,19 @@ function catchUpAndSwitch(host: DefragmentHost, catchUp: CatchUp): void {
   if (target.store.commits.failure !== undefined) {
     throw target.store.commits.failure;
   }
+  catchUp.close();
+  if (target.store.latest.highWater > host.store.latest.highWater) {
+    // Either way, what was deleted must leave the disk. Pages that a reader still sees cannot be overwritten.
+    host.store.reclaim();
+    if (host.store.free.pendingCount === 0) {
+      host.wipeFreePages();
+      return;
+    }
+  }
   // From here on the target syncs. The sync of this commit covers everything before it.
   target.store.closeGate();
   target.renumber(host.store.latest.transactionId);
   host.switchTo(target.store);
-  catchUp.close();
 }
 
 /** Replaces the old file with the new one. Commits are acknowledged only after that. */

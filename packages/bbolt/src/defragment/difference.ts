@@ -4,6 +4,7 @@ import type { Page } from '../pages/page.ts';
 import type { PageBitmap } from '../pages/page-bitmap.ts';
 import type { WritableBucket } from '../transaction/writable-bucket.ts';
 import { bucketRoot, Tree } from '../tree/tree.ts';
+import { LeafPacker } from './leaf-packer.ts';
 
 /** Path of a bucket: its names from the top level down. */
 export type BucketPath = readonly Uint8Array[];
@@ -22,8 +23,8 @@ export interface DifferenceTarget {
 /**
  * Updates a bucket in the target from one commit to a later one, or fills it if `from` is undefined. Pages are never
  * changed in place, so a page that belongs to both commits is identical in both, and so is everything under it. The
- * work is therefore proportional to what changed. Yields after every page, so that the caller can pause or commit the
- * target.
+ * work is therefore proportional to what changed. Yields after every page that it reads or packs, so that the caller
+ * can pause or commit the target. Each time, it yields how many pages of the file it has read.
  *
  * `pages` contains the pages of the earlier commit, and afterwards those of the later one. Both commits must be held
  * open by readers, so that none of their pages are reused.
@@ -34,12 +35,17 @@ export function* applyDifference(
   pages: PageBitmap,
   target: DifferenceTarget,
   path: BucketPath = [],
-): Generator<void> {
+): Generator<number> {
   const shared = new Set<number>();
   const added: number[] = [];
+  const packer = new LeafPacker(to.tree.context.pageSize);
   for (const page of differentPages(to.tree, (id) => pages.has(id) && shared.add(id) !== undefined)) {
     added.push(page.id);
-    if (page.isLeaf) {
+    if (page.isLeaf && from === undefined && !hasBuckets(page)) {
+      packer.add(page);
+      if (packer.isFull) yield* putPacked(packer, target, path);
+    } else if (page.isLeaf) {
+      yield* putPacked(packer, target, path);
       putValues(from, page, target.bucketAt(path));
       for (let index = 0; index < page.count; index++) {
         if (page.isBucket(index)) {
@@ -47,8 +53,9 @@ export function* applyDifference(
         }
       }
     }
-    yield;
+    yield page.span;
   }
+  yield* putPacked(packer, target, path);
   if (from !== undefined) {
     yield* removeGone(from, to, shared, pages, target, path);
   }
@@ -68,7 +75,7 @@ function* applyBucket(
   pages: PageBitmap,
   target: DifferenceTarget,
   path: BucketPath,
-): Generator<void> {
+): Generator<number> {
   const parent = target.bucketAt(path);
   if (parent.get(name) !== undefined) {
     parent.delete(name);
@@ -84,7 +91,7 @@ function* removeGone(
   pages: PageBitmap,
   target: DifferenceTarget,
   path: BucketPath,
-): Generator<void> {
+): Generator<number> {
   for (const page of differentPages(from.tree, (id) => shared.has(id))) {
     pages.delete(page.id);
     for (let index = 0; page.isLeaf && index < page.count; index++) {
@@ -100,8 +107,20 @@ function* removeGone(
         target.bucketAt(path).delete(key);
       }
     }
-    yield;
+    yield page.span;
   }
+}
+
+function* putPacked(packer: LeafPacker, target: DifferenceTarget, path: BucketPath): Generator<number> {
+  for (const leaf of packer.take()) {
+    target.bucketAt(path).putLeaf(leaf);
+    yield 0;
+  }
+}
+
+function hasBuckets(leaf: Page): boolean {
+  for (let index = 0; index < leaf.count; index++) if (leaf.isBucket(index)) return true;
+  return false;
 }
 
 function nested(parent: BucketVersion, name: Uint8Array): BucketVersion | undefined {

@@ -17,7 +17,7 @@ const commitsInFlightMax = 2;
 const defragmentCommitsPerSync = knob('defragmentCommitsPerSync', 16, 1);
 /** The target's cache while it is being filled. Only the right edge of its tree is read again. */
 const fillingCacheBytes = 16 * 1024 * 1024;
-/** As in etcd. Leaves a little room in each page for keys inserted later. */
+/** For the changes that follow the first copy. Most are appended. */
 const fillPercent = 0.9;
 
 /**

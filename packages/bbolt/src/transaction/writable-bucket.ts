@@ -56,6 +56,13 @@ export class WritableBucket implements WriteBucket {
     this.#onChange(key.length + value.length);
   }
 
+  /** Puts the elements of a leaf. If they come after all others, the leaf itself becomes part of the tree. */
+  putLeaf(leaf: Node): void {
+    this.tree.requireOpen();
+    if (this.tree.appendLeaf(leaf, 1)) this.#onChange(leaf.bytes);
+    else for (let index = 0; index < leaf.count; index++) this.put(leaf.key(index), leaf.value(index));
+  }
+
   delete(key: Uint8Array): boolean {
     this.tree.requireOpen();
     if (this.tree.deleteNear(key)) {

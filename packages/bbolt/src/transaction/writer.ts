@@ -9,7 +9,7 @@ import type { FreedPage } from '../pages/free-pages.ts';
 import { Page } from '../pages/page.ts';
 import type { PageStore } from '../storage/page-store.ts';
 import { encodeNode } from '../tree/encode-node.ts';
-import type { Node } from '../tree/node.ts';
+import { Node } from '../tree/node.ts';
 import { topRoot } from '../tree/tree.ts';
 import { WritableTree, type WritableTreeContext } from '../tree/writable-tree.ts';
 import { addChecksums } from './add-checksums.ts';
@@ -36,6 +36,7 @@ export class Writer implements WriteTransaction {
   readonly #pages: Page[] = [];
   #highWater: number;
   #fullPages = 0;
+  #isWiping = false;
   #changes = 0;
   #changedBytes = 0;
 
@@ -108,6 +109,16 @@ export class Writer implements WriteTransaction {
     this.root.rebase(topRoot(this.#base), this.#base.rootSequence);
   }
 
+  /** Has the commit overwrite every free page, since they still hold what was deleted. They are then free again. */
+  wipeFreePages(): void {
+    this.#isWiping = true;
+    while (this.#store.free.freeCount > 0) {
+      const { id, span } = this.#writeNode(new Node(true));
+      this.#freed.push({ id, span, writtenBy: this.transactionId });
+    }
+    this.root.touch();
+  }
+
   bucket(name: BucketName): WriteBucket | undefined {
     return this.root.bucket(name);
   }
@@ -145,7 +156,8 @@ export class Writer implements WriteTransaction {
       );
     }
     const startedMs = this.#nowMs();
-    if (this.#store.knownChecksums) addChecksums(this.root, this.#store.knownChecksums);
+    // Checksums need new branches, which would grow a file that has no free page left.
+    if (this.#store.knownChecksums && !this.#isWiping) addChecksums(this.root, this.#store.knownChecksums);
     this.root.settle();
     const settledMs = this.#nowMs();
     const { rootId, rootChecksum } = this.root.write((node) => this.#writeNode(node));

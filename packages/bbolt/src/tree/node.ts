@@ -2,10 +2,10 @@ import { compareKeys } from '../format/keys.ts';
 import { checksumBytes, elementBytes, pageHeaderBytes } from '../format/layout.ts';
 import type { Page } from '../pages/page.ts';
 
-/**
- * A leaf or branch with fewer than twice this many keys is never split. It takes overflow pages instead, as in bbolt.
- */
 const keysBesideSplitMin = 2;
+
+/** A leaf or branch with up to this many keys is never split. It takes overflow pages instead, as in bbolt. */
+export const overflowKeysMax: number = 2 * keysBesideSplitMin;
 
 /** Bytes of a child in its branch, besides its key. */
 const childBytes = elementBytes + checksumBytes;
@@ -209,7 +209,7 @@ export class Node {
 
   /** Whether it has to be split to fit into a page with room for `pageRoom` bytes. */
   isTooLarge(pageRoom: number): boolean {
-    return this.bytes > pageRoom && this.count > 2 * keysBesideSplitMin;
+    return this.bytes > pageRoom && this.count > overflowKeysMax;
   }
 
   isUnderfull(pageSize: number): boolean {

@@ -1,4 +1,4 @@
-import { assert } from '@quorate/ports';
+import { assert, knob } from '@quorate/ports';
 import { compareKeys } from '../format/keys.ts';
 import { trailerBytes } from '../format/page-trailer.ts';
 import type { FreedPage } from '../pages/free-pages.ts';
@@ -16,6 +16,12 @@ export interface WritableTreeContext extends TreeContext {
   /** Gives such a page its place, if the commit has enough others to place. Returns whether it did. */
   readonly placeAhead: (page: Page) => boolean;
 }
+
+/**
+ * Nothing is appended to a leaf of the file that has this many pages. Writing it again would leave a hole that its
+ * successors are too large for, and a new leaf wastes less than a page.
+ */
+const closedLeafSpan = knob('closedLeafSpan', 32, 2);
 
 /**
  * A tree that the write transaction can change. Changed pages are replaced by nodes, from the root down, so a descent
@@ -88,10 +94,16 @@ export class WritableTree extends Tree {
     if (tail !== undefined && tail.count > 0 && compareKeys(key, tail.key(tail.count - 1)) > 0) {
       tail.append(key, value, false);
       if (tail.bytes > this.pageRoom) {
-        this.#descendToTail();
+        const parent = this.#descendToLastBranch();
+        if (parent !== tail) this.#path.push(tail);
         this.#splitAlongPath(true);
       }
       return true;
+    }
+    if (tail === undefined && this.#followsClosedLeaf(key)) {
+      const next = new Node(true);
+      next.append(key, value, false);
+      return this.appendLeaf(next, this.fillPercent);
     }
     const leaf = this.#descend(key);
     const index = leaf.search(key);
@@ -104,6 +116,56 @@ export class WritableTree extends Tree {
     }
     this.#splitAlongPath();
     return true;
+  }
+
+  #followsClosedLeaf(key: Uint8Array): boolean {
+    const last = this.#lastLeafFor(key);
+    return last instanceof Page && last.span >= closedLeafSpan.max && endsBefore(last, key);
+  }
+
+  /** The last leaf, if `key` belongs there. It stays a page if it is one. */
+  #lastLeafFor(key: Uint8Array): Page | Node | undefined {
+    let at = this.top();
+    for (let depth = 0; !at.isLeaf; depth++) {
+      if (depth > depthMax) throw circle(this.rootId);
+      if (compareKeys(key, at.key(at.count - 1)) < 0) return undefined;
+      at = this.childOf(at, at.count - 1);
+    }
+    return at;
+  }
+
+  /**
+   * Adds a leaf behind all others, which stay as they are. Branches that overflow are left `fillPercent` full. Returns
+   * false, without changing anything, unless the tree is empty or its last leaf ends before this one.
+   */
+  appendLeaf(leaf: Node, fillPercent: number): boolean {
+    const last = this.#lastLeafFor(leaf.key(0));
+    const isRoot = this.top().isLeaf;
+    if (last === undefined || !(last.count === 0 ? isRoot : endsBefore(last, leaf.key(0)))) return false;
+    this.forgetPositions();
+    if (last.count === 0) {
+      // This frees its page.
+      this.rootNode();
+      this.root = leaf;
+    } else {
+      if (isRoot) this.#putBranchAbove(last);
+      const parent = this.#descendToLastBranch();
+      const before = parent.changedChildren[parent.count - 1];
+      if (before instanceof Node && !before.shrunk) this.#encodeChild(parent, parent.count - 1);
+      parent.insertChild(parent.count, leaf);
+      this.#splitAlongPath(true, fillPercent);
+    }
+    this.#tail = leaf;
+    return true;
+  }
+
+  #putBranchAbove(root: Page | Node): Node {
+    const branch = new Node(false);
+    if (this.rootId === 0) branch.insertChild(0, this.rootNode());
+    else branch.appendChild(root.key(0), this.rootId, this.rootChecksum, undefined);
+    this.root = branch;
+    this.rootId = 0;
+    return branch;
   }
 
   /** Sets the header of a bucket. The caller must ensure that the name is not a key with a value. */
@@ -225,15 +287,18 @@ export class WritableTree extends Tree {
     return node;
   }
 
-  #descendToTail(): void {
+  /** Stores the path to the parent of the last leaf in `#path`, and returns it; or the root, if that is a leaf. */
+  #descendToLastBranch(): Node {
     let node = this.rootNode();
     let depth = 0;
     for (; !node.isLeaf; depth++) {
       this.#path[depth] = node;
       this.#pathIndexes[depth] = node.count - 1;
+      if (this.childOf(node, node.count - 1).isLeaf) break;
       node = this.nodeAt(node, node.count - 1);
     }
     this.#endPath(depth, node);
+    return node;
   }
 
   #endPath(depth: number, leaf: Node): void {
@@ -242,19 +307,19 @@ export class WritableTree extends Tree {
   }
 
   /** `isAppending`: the leaf has grown at its end, and so will the tree. */
-  #splitAlongPath(isAppending = false): void {
+  #splitAlongPath(isAppending = false, fillPercent = this.fillPercent): void {
     for (let depth = this.#path.length - 1; depth >= 0; depth--) {
       const node = this.#path[depth] as Node;
       if (!node.isTooLarge(this.pageRoom)) {
         return;
       }
       if (depth === 0) {
-        this.growRoot();
+        this.growRoot(fillPercent);
         return;
       }
       const parent = this.#path[depth - 1] as Node;
       const index = this.#pathIndexes[depth - 1] as number;
-      const parts = this.splitChild(parent, index, this.fillPercent);
+      const parts = this.splitChild(parent, index, fillPercent);
       for (let full = index; isAppending && full < index + parts - 1; full++) this.#encodeChild(parent, full);
     }
   }
@@ -292,12 +357,8 @@ export class WritableTree extends Tree {
   }
 
   /** Splits a root that is too large and puts a new branch above the parts. */
-  growRoot(): void {
-    const old = this.rootNode();
-    const branch = new Node(false);
-    branch.insertChild(0, old);
-    this.root = branch;
-    this.splitChild(branch, 0, this.fillPercent);
+  growRoot(fillPercent: number = this.fillPercent): void {
+    this.splitChild(this.#putBranchAbove(this.rootNode()), 0, fillPercent);
   }
 
   /** Splits a child that is too large into as many parts as needed. Returns the number of parts. */
@@ -351,4 +412,8 @@ export class WritableTree extends Tree {
       this.#collectUnderPage(this.pageUnder(page, index), into);
     }
   }
+}
+
+function endsBefore(leaf: Page | Node, key: Uint8Array): boolean {
+  return leaf.count > 0 && compareKeys(leaf.key(leaf.count - 1), key) < 0;
 }

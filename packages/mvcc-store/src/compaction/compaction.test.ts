@@ -1,6 +1,7 @@
 import { Database, type Leaf } from '@quorate/bbolt';
 import { pause } from '@quorate/ports';
 import { readCompactMarks } from '@quorate/protocol/internal';
+import type { Turns } from '@quorate/sharing';
 import { SimulatedDisk } from '@quorate/simulated-ports';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { keysOf, put, range, remove, show, txn } from '../testdata/requests.ts';
@@ -337,4 +338,21 @@ it('a compaction uses the memory again of the pages that it reads and writes', a
   expect(test.store.counters.compactedRecords).toBe(1000);
   const bytes = [...buffers].reduce((sum, { byteLength }) => sum + byteLength, 0);
   expect(bytes).toBeLessThan(test.database.sizeBytes() / 3);
+});
+
+it('a sweep waits for a defragmentation, during which it would grow the file', async () => {
+  const { store, database, clock } = opened;
+  for (let key = 0; key < 300; key++) store.put(put(key % 2 === 0 ? 'same' : `k${key}`, 'v'.repeat(1000)));
+  await settle(clock, store.backend.forceCommit());
+  const held = Promise.withResolvers<void>();
+  // The copy pauses after its first page, until the test lets it go on.
+  const turns = { pace: () => ({ isOver: true, pause: () => held.promise }) } as unknown as Turns;
+  const defragmented = database.defragment({ clock, turns, tempPath: '' });
+  const { done } = store.compact(store.revision);
+  await clock.advance(1000);
+  held.resolve();
+  const { sizeBytesBefore, sizeBytesAfter } = await settle(clock, defragmented);
+  expect(sizeBytesAfter).toBeLessThanOrEqual(sizeBytesBefore);
+  await settle(clock, done);
+  expect(records(opened)).toHaveLength(151);
 });

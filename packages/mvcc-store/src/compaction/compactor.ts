@@ -33,6 +33,9 @@ const workMsMin = 2;
 const gentleShare = 1 / 4;
 const gentleMsMax = 60_000;
 
+/** A sweep that waits for a defragmentation looks this often whether that has ended, or the store was closed. */
+const defragmentationPollMs = 20;
+
 export interface CompactorOptions {
   readonly clock: Clock;
   readonly turns: Turns;
@@ -143,6 +146,7 @@ export class Compactor {
     let releasedMs = batch.startedMs;
     const isOutpaced = () => (counters.puts - putsBefore) * recordsPerPutMin > sweep.records;
     for (;;) {
+      if (this.#state.backend.database.isDefragmenting) await this.#awaitDefragmentation(sweep);
       const stepMs = clock.monotonicMs();
       const isDone = await sweep.step(batch.end - sweep.records);
       await this.#state.backend.room();
@@ -166,6 +170,15 @@ export class Compactor {
       if (endsBatch) batch = { end: batch.end + batchMax, startedMs: clock.monotonicMs() };
       await pace.pause();
       await failpoints?.hit('compactAfterCommitBatch');
+    }
+  }
+
+  /** The pages that a sweep frees cannot be reused meanwhile, so both the file and its copy would grow. */
+  async #awaitDefragmentation(sweep: RecordSweep): Promise<void> {
+    await sweep.release();
+    while (this.#state.backend.database.isDefragmenting) {
+      this.#requireRunning();
+      await pause(this.#options.clock, defragmentationPollMs);
     }
   }
 
