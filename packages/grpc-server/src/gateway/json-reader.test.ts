@@ -36,8 +36,19 @@ describe('JSON that would take seconds to read', () => {
     expect(() => parseJson(`[${'0,'.repeat(100_001)}0]`)).toThrow(
       'the request body has more than 100000 JSON values; send less',
     );
-    expect(() => parseJson('['.repeat(1_000_000))).toThrow('more than 200000 JSON values');
+    expect(() => parseJson(`[${'[],'.repeat(333_333)}`)).toThrow('more than 200000 JSON values');
     expect(() => parseJson('{"a')).toThrow(JsonMappingError);
+  });
+
+  it.each(['[', '{"a":'])('may have 1,000 levels of %s, but no more', (open) => {
+    const nested = (levels: number, inner: string) =>
+      open.repeat(levels) + inner + (open === '[' ? ']' : '}').repeat(levels);
+    // A long integer is parsed in another way.
+    for (const inner of ['1', '12345678901234567890']) {
+      expect(() => fromJson(RangeRequest, parseJson(`{"key":${nested(999, inner)}}`))).toThrow('key: expected base64');
+      for (const levels of [1001, 40_000])
+        expect(() => parseJson(nested(levels, inner))).toThrow('more than 1000 levels');
+    }
   });
 
   it('has integers of any length, which are read as too large', () => {

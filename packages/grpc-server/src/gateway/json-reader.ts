@@ -1,5 +1,6 @@
-import type { AnyMessageCodec, FieldDescriptor } from '@quorate/protocol';
+import { type AnyMessageCodec, type FieldDescriptor, recursionLimit } from '@quorate/protocol';
 import { allAtOnce, type Slices } from '@quorate/sharing';
+import { tooDeepText } from '../status/rpc-error.ts';
 
 /** The JSON does not describe a valid message. `message` names the field and the problem. */
 export class JsonMappingError extends Error {
@@ -7,8 +8,8 @@ export class JsonMappingError extends Error {
   readonly code = 'json-mapping';
 }
 
-/** Maximum nesting depth of objects: deeper than any etcd request, yet far from overflowing the stack. */
-const depthMax = 100;
+/** Brackets that may be open at once. A level of transactions takes three, and the stack has room for far more. */
+const bracketsMax = 1000;
 
 /**
  * Number of values that any request may have, counting the names of fields. Each takes about a microsecond. The largest
@@ -35,6 +36,8 @@ const quote = 0x22;
 const backslash = 0x5c;
 const openObject = 0x7b;
 const openArray = 0x5b;
+const closeObject = 0x7d;
+const closeArray = 0x5d;
 const comma = 0x2c;
 const colon = 0x3a;
 
@@ -49,12 +52,9 @@ const keepBigIntegers: Reviver = (_key, value, { source }) =>
     ? BigInt(source.slice(0, digitsMax))
     : value;
 
-/** Parses JSON text. Throws a `JsonMappingError` if the text is not valid JSON or has too many values. */
+/** Parses JSON text. Throws a `JsonMappingError` if the text is not valid JSON, or has too many values or levels. */
 export function parseJson(text: string): unknown {
-  const valuesMax = Math.max(valuesMaxOfShortText, Math.floor(text.length / charactersPerValueMin));
-  if (text.length > valuesMax && hasMoreValues(text, valuesMax)) {
-    throw new JsonMappingError(`the request body has more than ${valuesMax} JSON values; send less`);
-  }
+  if (text.length > bracketsMax) requireModest(text);
   try {
     // Without a function to call for each value, parsing takes a tenth of the time.
     if (!longInteger.test(text)) return JSON.parse(text);
@@ -64,22 +64,24 @@ export function parseJson(text: string): unknown {
   }
 }
 
-/** Counts the brackets, commas and colons outside strings. */
-function hasMoreValues(text: string, valuesMax: number): boolean {
-  let values = 0;
+/** Counts the brackets, commas and colons outside strings, and throws if there are too many. */
+function requireModest(text: string): void {
+  const valuesMax = Math.max(valuesMaxOfShortText, Math.floor(text.length / charactersPerValueMin));
+  let [values, brackets] = [0, 0];
   for (let at = 0; at < text.length; at++) {
-    switch (text.charCodeAt(at)) {
-      case quote:
-        at = endOfString(text, at);
-        break;
-      case openObject:
-      case openArray:
-      case comma:
-      case colon:
-        if (++values > valuesMax) return true;
+    const code = text.charCodeAt(at);
+    if (code === quote) at = endOfString(text, at);
+    else if (code === comma || code === colon) values++;
+    else if (code === closeObject || code === closeArray) brackets--;
+    else if (code === openObject || code === openArray) {
+      values++;
+      if (++brackets > bracketsMax)
+        throw new JsonMappingError(`the request body has more than ${bracketsMax} levels of JSON`);
+    }
+    if (values > valuesMax) {
+      throw new JsonMappingError(`the request body has more than ${valuesMax} JSON values; send less`);
     }
   }
-  return false;
 }
 
 /** The position of the quote that ends the string which begins at `start`, or the end of the text. */
@@ -108,7 +110,7 @@ export function* fromJsonInSlices(
   depth = 0,
   done = { values: 0 },
 ): Slices<object> {
-  if (depth > depthMax) throw new JsonMappingError(`objects are nested more than ${depthMax} levels deep`);
+  if (depth > recursionLimit) throw new JsonMappingError(tooDeepText);
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
     throw new JsonMappingError(`${codec.typeName} must be a JSON object, not ${shown(json)}`);
   }

@@ -1,4 +1,4 @@
-import { RpcError } from '../status/rpc-error.ts';
+import { isTooDeep, RpcError, toRpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 import type { MessageDecoder, StreamReceiver, UnaryHandler } from './method.ts';
 import type { ServerCall } from './server-call.ts';
@@ -18,6 +18,7 @@ export function decodeRequest<Request>(decoder: MessageDecoder<Request>, raw: Ui
   try {
     return decoder.decode(raw);
   } catch (error) {
+    if (isTooDeep(error)) throw toRpcError(error);
     const reason = error instanceof Error ? error.message : String(error);
     throw new RpcError(StatusCode.Internal, `grpc: error unmarshalling request: ${reason}`, { cause: error });
   }

@@ -1,3 +1,4 @@
+import { DecodeError, recursionLimit } from '@quorate/protocol';
 import type { Metadata } from '../metadata/metadata.ts';
 import { StatusCode, statusCodeNames } from './status-code.ts';
 
@@ -32,12 +33,21 @@ export function isRpcError(error: unknown): error is RpcError {
   return typeof error === 'object' && error !== null && brand in error;
 }
 
+/** Each level of transactions is two messages. */
+export const tooDeepText: string = `the request is nested too deeply: transactions may have ${recursionLimit / 2} levels`;
+
+/** Whether a decoder has refused a message that may be well formed, for its depth. */
+export function isTooDeep(error: unknown): boolean {
+  return error instanceof DecodeError && error.code === 'TOO_DEEP';
+}
+
 /**
- * Converts any thrown value to the error sent to the client. An `RpcError` stays as it is; every other error becomes
- * Unknown and keeps its text.
+ * Converts any thrown value to the error sent to the client. An `RpcError` stays as it is, and a request that is nested
+ * too deeply is InvalidArgument. Every other error becomes Unknown and keeps its text.
  */
 export function toRpcError(error: unknown): RpcError {
   if (isRpcError(error)) return error;
+  if (isTooDeep(error)) return new RpcError(StatusCode.InvalidArgument, tooDeepText, { cause: error });
   const message = error instanceof Error ? error.message : String(error);
   return new RpcError(StatusCode.Unknown, message, { cause: error });
 }

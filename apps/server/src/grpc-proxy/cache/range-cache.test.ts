@@ -43,6 +43,16 @@ it('an answer that nobody asks for again gives up its watch', async () => {
   expect([cache.size, member.streams.size]).toEqual([0, 0]);
 });
 
+it('a transaction that etcd has taken, but that is too deep to decode, leaves no answers', async () => {
+  const { cache } = await afterConcurrentReads([['a'], ['x', '\0']]);
+  const { path, request } = services['etcdserverpb.KV'].Txn;
+  let txn = request.create();
+  for (let level = 1; level < 128; level++)
+    txn = request.create({ success: [{ request: { case: 'requestTxn', value: txn } }] });
+  cache.written(path, request.encode(txn));
+  expect(cache.size).toBe(0);
+});
+
 it.each([
   ['a', '', 3],
   ['b', '', 2],

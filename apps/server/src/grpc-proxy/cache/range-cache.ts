@@ -31,7 +31,7 @@ const ofRanges = '';
  */
 export class RangeCache {
   readonly #hub: SharedWatches;
-  readonly #bytesMax: number;
+  bytesMax: number;
   #bytes = 0;
   readonly #answers = new Map<string, CachedAnswer>();
   /** The IDs of the answers, by `groupOf` their keys, so that a put need not look at all of them. */
@@ -44,7 +44,7 @@ export class RangeCache {
   /** @param bytesMax of the requests and answers that are kept */
   constructor(hub: SharedWatches, bytesMax: number) {
     this.#hub = hub;
-    this.#bytesMax = bytesMax;
+    this.bytesMax = bytesMax;
   }
 
   get size(): number {
@@ -106,7 +106,7 @@ export class RangeCache {
     const group = groupOf(keys);
     this.#groups.set(group, (this.#groups.get(group) ?? new Set<string>()).add(id));
     this.#bytes += bytesOf(id, cached);
-    while (this.#answers.size > answersMax || this.#bytes > this.#bytesMax) this.#forget(oldest(this.#answers));
+    while (this.#answers.size > answersMax || this.#bytes > this.bytesMax) this.#forget(oldest(this.#answers));
     if (this.#answers.get(id) !== cached) return;
     this.#hub.join(cached);
     cached.watch?.askProgress();
@@ -128,8 +128,18 @@ export class RangeCache {
 /** Returns a write as a step of a transaction. */
 function stepOf(path: string, request: Uint8Array): RequestOp {
   if (path === Put.path) return { request: { case: 'requestPut', value: Put.request.decode(request) } };
-  if (path === Txn.path) return { request: { case: 'requestTxn', value: Txn.request.decode(request) } };
+  if (path === Txn.path) return txnStep(request);
   return { request: { case: 'requestDeleteRange', value: DeleteRange.request.decode(request) } };
+}
+
+/** etcd takes transactions that are nested more deeply than we decode. One of those may have changed any key. */
+function txnStep(request: Uint8Array): RequestOp {
+  try {
+    return { request: { case: 'requestTxn', value: Txn.request.decode(request) } };
+  } catch {
+    const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
+    return { request: { case: 'requestDeleteRange', value: DeleteRange.request.create(all) } };
+  }
 }
 
 /** A single key as text. All longer ranges share one group. */
