@@ -49,20 +49,27 @@ if (subCommand === 'gateway') {
   const { runProgram } = await import('./process/run-program.ts');
   (await import('./process/exit-despite-hung-files.ts')).exitDespiteHungFiles();
   const start: StartServer = async (config, log, configFile) => {
+    const { processMemoryBytes, requireRoomToRun } = await import('./process/process-memory.ts');
+    requireRoomToRun();
     const { serveMember } = await import('./compose/start-member.ts');
     const { endProcess } = await import('./process/end-process.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');
     const failpoints = await openFailpoints(process.env, log);
     let hasUpkeep = () => false;
+    let sharing: { readonly processBytes: number } | undefined;
     const server = await serveMember(config, log, {
       failpoints,
       configFile,
       onOpened: (services) => {
         hasUpkeep = upkeepWatch(services);
+        ({ sharing } = services.member.state.store);
       },
       onEnd: (end) => endProcess(end, log),
     });
-    tuneCollector(config.memoryLimitBytes, () => hasUpkeep());
+    tuneCollector(
+      () => sharing?.processBytes ?? processMemoryBytes(),
+      () => hasUpkeep(),
+    );
     return server;
   };
   await runProgram(start, async (plan) => (await import('./start-check/check-config.ts')).checkConfig(plan));

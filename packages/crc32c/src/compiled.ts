@@ -2,11 +2,12 @@ import { makeTable, type Polynomial, stride } from './table.ts';
 
 /** Folding pays if it removes at least this many bytes. */
 const foldBytesMin = 64;
-/** Positions in the module's memory, in bytes: the tables, the folded data, zeros, and the data. */
+/** Positions in the memory, in bytes: CRC-32C's tables, the folded data, zeros, the data, and CRC-32's tables. */
 const foldedStart = 16 * 1024;
 const dataStart = foldedStart + 1024;
 /** Data processed per call. The copy then still fits into the processor's first-level cache. */
 const dataBytesMax = 16 * 1024;
+const crc32TableStart = dataStart + dataBytesMax + 1024;
 /** Pages of 64 KiB. */
 const memoryPages = 1;
 
@@ -50,12 +51,12 @@ const constant = (value: number): number[] => [constant32, ...leb(value, true)];
 const nextStride = [getLocal, at, ...constant(stride), add32, teeLocal, at, getLocal, dataEnd, isBelow32, branchIf, 0];
 
 /** Looks up a byte of the stride in the table for as many bytes as follow it. The first four are mixed into `crc`. */
-function lookUp(byte: number): number[] {
+function lookUp(byte: number, tableStart: number): number[] {
   const value =
     byte < 4
       ? [getLocal, crc, ...constant(byte * 8), shiftRight32, ...constant(255), and32]
       : [getLocal, at, load8, 0, byte];
-  return [...value, ...constant(2), shiftLeft32, load32, 2, ...leb((15 - byte) * 1024)];
+  return [...value, ...constant(2), shiftLeft32, load32, 2, ...leb(tableStart + (15 - byte) * 1024)];
 }
 
 /**
@@ -64,13 +65,13 @@ function lookUp(byte: number): number[] {
  *
  *   do { crc ^= load32(at); crc = sixteen look-ups; at += 16 } while (at < dataEnd)
  */
-function updateBody(): number[] {
+function updateBody(tableStart: number): number[] {
   // The look-ups that need the last stride's result come last, so that the processor does the others ahead of time.
-  const lookUps = Array.from({ length: 15 }, (_, done) => [...lookUp(14 - done), xor32]);
+  const lookUps = Array.from({ length: 15 }, (_, done) => [...lookUp(14 - done, tableStart), xor32]);
   return [
     ...loop,
     ...[getLocal, at, load32, 0, 0, getLocal, crc, xor32, setLocal, crc],
-    ...[...lookUp(15), ...lookUps.flat(), setLocal, crc],
+    ...[...lookUp(15, tableStart), ...lookUps.flat(), setLocal, crc],
     ...nextStride,
     ...[end, getLocal, crc, end],
   ];
@@ -101,21 +102,24 @@ function foldBody({ multiple }: Polynomial): number[] {
 
 const section = (id: number, content: readonly number[]): number[] => [id, ...leb(content.length), ...content];
 
-/** A module that exports its memory as `m`, and the functions as `u` (update) and `f` (fold). */
-function makeModule(polynomial: Polynomial): Uint8Array<ArrayBuffer> {
-  const code = [updateBody(), foldBody(polynomial)].flatMap((body) => [...leb(body.length + 1), 0, ...body]);
+/** A module that imports its memory as `e.m`, and exports the functions as `u` (update) and `f` (fold). */
+function makeModule(polynomial: Polynomial, tableStart: number): Uint8Array<ArrayBuffer> {
+  const code = [updateBody(tableStart), foldBody(polynomial)].flatMap((body) => [...leb(body.length + 1), 0, ...body]);
   return Uint8Array.from([
     ...[0, 0x61, 0x73, 0x6d, 1, 0, 0, 0],
     ...section(1, [1, 0x60, 3, int32, int32, int32, 1, int32]),
+    ...section(2, [1, 1, 0x65, 1, 0x6d, 2, 0, memoryPages]),
     ...section(3, [2, 0, 0]),
-    ...section(5, [1, 0, memoryPages]),
-    ...section(7, [3, 1, 0x6d, 2, 0, 1, 0x75, 0, 0, 1, 0x66, 0, 1]),
+    ...section(7, [2, 1, 0x75, 0, 0, 1, 0x66, 0, 1]),
     ...section(10, [2, ...code]),
   ]);
 }
 
+interface Memory {
+  readonly buffer: ArrayBuffer;
+}
+
 interface Compiled {
-  readonly m: { readonly buffer: ArrayBuffer };
   readonly f: (out: number, at: number, dataEnd: number) => number;
   readonly u: (crc: number, at: number, dataEnd: number) => number;
 }
@@ -124,7 +128,22 @@ interface Compiled {
 interface WebAssemblyApi {
   readonly validate: (bytes: Uint8Array) => boolean;
   readonly Module: new (bytes: Uint8Array) => object;
-  readonly Instance: new (module: object) => { readonly exports: unknown };
+  readonly Memory: new (pages: { initial: number; maximum: number }) => Memory;
+  readonly Instance: new (module: object, imports: object) => { readonly exports: unknown };
+}
+
+/**
+ * One for both checksums, because V8 reserves 8 GiB of addresses for each, which count against `ulimit -v`. Null if the
+ * process may not have them.
+ */
+let sharedMemory: Memory | null | undefined;
+
+function reserveMemory(engine: WebAssemblyApi): Memory | null {
+  try {
+    return new engine.Memory({ initial: memoryPages, maximum: memoryPages });
+  } catch {
+    return null;
+  }
 }
 
 /** Continues a checksum with `bytes[start … end)`. */
@@ -132,16 +151,20 @@ export type CompiledCrc = (bytes: Uint8Array, seed: number, start: number, end: 
 
 /**
  * The checksum in WebAssembly, which has vectors and needs no bounds checks. Undefined where the engine has no
- * WebAssembly, as with `--jitless`, or the processor no vectors.
+ * WebAssembly, as with `--jitless`, the processor no vectors, or the process no room for its memory.
  */
-export function compileCrc(polynomial: Polynomial, table: Int32Array = makeTable(polynomial)): CompiledCrc | undefined {
+export function compileCrc(polynomial: Polynomial, table: Int32Array, tableStart = 0): CompiledCrc | undefined {
   const { WebAssembly: engine } = globalThis as { readonly WebAssembly?: WebAssemblyApi };
-  const module = makeModule(polynomial);
+  const module = makeModule(polynomial, tableStart);
   if (!engine?.validate(module)) return undefined;
-  const { m: memory, u: update, f: fold } = new engine.Instance(new engine.Module(module)).exports as Compiled;
+  if (sharedMemory === undefined) sharedMemory = reserveMemory(engine);
+  const memory = sharedMemory;
+  if (memory === null) return undefined;
+  const { u: update, f: fold } = new engine.Instance(new engine.Module(module), { e: { m: memory } })
+    .exports as Compiled;
   const words = new Int32Array(memory.buffer);
   const data = new Uint8Array(memory.buffer, dataStart, dataBytesMax);
-  words.set(table);
+  words.set(table, tableStart / 4);
   // What is left of data after folding: whole strides, and at least the degree of the polynomial's multiple.
   const foldedBytes = Math.ceil(polynomial.multiple[0] / stride) * stride;
   const ofStrides = (value: number, length: number): number => {
@@ -174,5 +197,6 @@ export function compileCrc(polynomial: Polynomial, table: Int32Array = makeTable
  * Undefined where the engine cannot.
  */
 export function compileCrc32(): CompiledCrc | undefined {
-  return compileCrc({ reversed: 0xedb88320, multiple: [300, 155, 117, 89, 0] });
+  const polynomial: Polynomial = { reversed: 0xedb88320, multiple: [300, 155, 117, 89, 0] };
+  return compileCrc(polynomial, makeTable(polynomial), crc32TableStart);
 }

@@ -2,6 +2,12 @@ import { once } from 'node:events';
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import type { FileCalls, Finish } from './file-calls.ts';
 
+/**
+ * For a thread that runs a few lines. By default V8 reserves 512 MiB for the code of each, which count against
+ * `ulimit -v` and `-d`, and aborts the process if it cannot have them.
+ */
+export const smallThread = { codeRangeSizeMb: 8 } as const;
+
 /** The most that one call writes. Copying it takes a millisecond, and only the part that is used takes memory. */
 const sharedBytes = 4 * 1024 * 1024;
 
@@ -78,7 +84,7 @@ export class FileThread implements FileCalls {
       stdout: true,
       stderr: true,
       trackUnmanagedFds: false,
-      resourceLimits: { maxYoungGenerationSizeMb: 1 },
+      resourceLimits: { ...smallThread, maxYoungGenerationSizeMb: 1 },
     });
     await once(worker, 'message');
     return new FileThread(worker, port1, memory);

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { Worker } from 'node:worker_threads';
+import { smallThread } from './file-thread.ts';
 
 /** Names in a page, which take about a millisecond to handle. */
 const pageNamesMax = 1000;
@@ -44,7 +45,7 @@ export async function* namesInPages(path: string): AsyncGenerator<string[]> {
     while (names.length > 0) yield names.splice(0, pageNamesMax);
     return;
   }
-  const reader = new Worker(readerSource, { eval: true, execArgv: [], workerData: path });
+  const reader = new Worker(readerSource, { eval: true, execArgv: [], workerData: path, resourceLimits: smallThread });
   try {
     for (let isFull = true; isFull; ) {
       reader.postMessage('next');

@@ -8,7 +8,7 @@ import {
 import { assert, type Logger, RepeatedWarning } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
-import { readProcessFacts } from '../metrics/proc-file.ts';
+import { readProcessFacts } from '../process/proc-file.ts';
 import type { ServerTls } from '../tls/server-tls.ts';
 import { ConnectionBudget, clientConnectionsMax } from './connection-limits.ts';
 import { listenAddresses } from './listen-addresses.ts';

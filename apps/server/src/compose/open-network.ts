@@ -17,6 +17,7 @@ import { findFounders, patientResolver } from '../discovery/find-founders.ts';
 import { verifyBootstrap } from '../identity/verify-bootstrap.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { calculatedUse, MemoryWatch } from '../process/memory-watch.ts';
+import { followMemory } from '../process/process-memory.ts';
 import { databaseRequests } from '../repair/database-request.ts';
 import { answerReplaceRequest } from '../replacement/replace-request.ts';
 import { StartCheck } from '../start-check/start-check.ts';
@@ -49,6 +50,8 @@ interface Surroundings {
   readonly log: RootLogger;
   readonly failpoints?: Failpoints | undefined;
   readonly onOpened?: (services: Services) => void;
+  /** The memory that the member may use now, in bytes. */
+  readonly readMemory: () => number;
   readonly isEmbedded?: boolean;
   readonly memoryDisk?: Disk | undefined;
   readonly configFile?: ConfigFile | undefined;
@@ -68,10 +71,12 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
   const measure = () => calculatedUse(state?.store.keyCount ?? 0, sharing.clients.bytes + filesBytes());
   const inHost = isEmbedded && { measure, collect() {} };
   const memory = new MemoryWatch({ sharing, clock, logger: log.named('process/memory-watch.ts'), ...inHost });
+  const stopFollowing = followMemory(sharing, surroundings.readMemory, log.named('process/process-memory.ts'));
   let closeServices: (() => void) | undefined;
   const close = async () => {
     await peerSide.close();
     memory.stop();
+    stopFollowing();
     closeServices?.();
     tls.close();
     await tracing?.close();

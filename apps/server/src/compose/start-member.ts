@@ -7,7 +7,7 @@ import { openBackupStorage } from '../backup/open-backup-storage.ts';
 import type { ConfigFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
-import { memberMemoryBytes } from '../process/process-memory.ts';
+import { memberMemory } from '../process/process-memory.ts';
 import type { RunningServer } from '../process/serve-until-signal.ts';
 import { MountEvidence } from '../replacement/mount-evidence.ts';
 import { memberSettings } from './member-settings.ts';
@@ -58,13 +58,16 @@ async function serveOn(disk: Disk, config: ServerConfig, log: RootLogger, host: 
   const { failpoints } = host;
   const clock = new NodeClock();
   let backupStorage: ReturnType<typeof openBackupStorage> | undefined;
+  const readMemory = memberMemory(config.memoryLimitBytes, log.named('process/process-memory.ts'));
   const machine: Machine = {
     clock,
     random: new NodeRandom(),
     disk,
     log,
     hooks: failpoints ? { failpoints } : {},
-    memoryBytes: memberMemoryBytes(config.memoryLimitBytes, log.named('process/process-memory.ts')),
+    get memoryBytes() {
+      return readMemory();
+    },
     mounts: new MountEvidence(config.trustMounts === true),
     freeBytes: freeBytesIn,
     openBackupStorage(settings) {
@@ -72,7 +75,7 @@ async function serveOn(disk: Disk, config: ServerConfig, log: RootLogger, host: 
       backupStorage ??= openBackupStorage(settings, config.dataDir, log);
       return backupStorage;
     },
-    openNetwork: (sharing) => openNetwork(config, { ...host, clock, disk, sharing, log }),
+    openNetwork: (sharing) => openNetwork(config, { ...host, clock, disk, sharing, readMemory, log }),
   };
   return runMember(await memberSettings(config, log), machine, host.onEnd, host.signal);
 }

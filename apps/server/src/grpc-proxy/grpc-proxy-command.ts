@@ -11,7 +11,7 @@ import { certificateMetrics } from '../metrics/certificate-metrics.ts';
 import { clientMetrics } from '../metrics/client-metrics.ts';
 import { runtimeMetrics } from '../metrics/runtime-metrics.ts';
 import { scrapeMetrics } from '../metrics/scrape-metrics.ts';
-import { processMemoryBytes } from '../process/process-memory.ts';
+import { followMemory, processMemoryBytes } from '../process/process-memory.ts';
 import type { RunningServer } from '../process/serve-until-signal.ts';
 import { discoverEndpoints } from '../sub-command/discover-endpoints.ts';
 import type { SubCommand } from '../sub-command/sub-command.ts';
@@ -150,6 +150,7 @@ async function startProxy(values: ProxyValues, log: RootLogger): Promise<Running
       ttlSeconds: values['resolver-ttl'],
       logger: log.named('grpc-proxy/registration/registration.ts'),
     });
+  const stopFollowing = followMemory(sharing, processMemoryBytes, logger);
   logger.info('started gRPC proxy', { address: values['listen-addr'] });
   return {
     ready: Promise.resolve(),
@@ -160,6 +161,7 @@ async function startProxy(values: ProxyValues, log: RootLogger): Promise<Running
       expiryWarnings.close();
       methods.hub.close();
       runtime.stop();
+      stopFollowing();
       itself.close();
       close();
     },

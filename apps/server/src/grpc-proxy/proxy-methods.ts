@@ -60,15 +60,17 @@ export class ProxyMethods {
   constructor(options: ProxyMethodsOptions) {
     const { upstream, view, space, sharing } = options;
     this.#options = options;
-    this.hub = new SharedWatches(upstream, view, space, undefined, sharing.bytesMax(limits.proxyEvents));
+    this.hub = new SharedWatches(upstream, view, space);
     this.cache = new RangeCache(this.hub, sharing.bytesMax(limits.proxyAnswers));
+    sharing.follow(limits.proxyEvents, (bytes) => (this.hub.eventMemory.bytesMax = bytes));
+    sharing.follow(limits.proxyAnswers, (bytes) => (this.cache.bytesMax = bytes));
     this.keepAlives = new KeepAlives(upstream);
     this.#forwarder = new CallForwarder(upstream, view, space && translations(space));
     this.#leaseRules = space && leaseRules(new LeaseSpace(space, upstream));
     const ask: Ask = (path, request, caller) => this.#forwarder.unary(path, request, caller);
     const { hub, keepAlives } = this;
     const prefix = options.leasingPrefix;
-    const bytesMax = sharing.bytesMax(limits.proxyLeases);
+    const bytesMax = () => sharing.bytesMax(limits.proxyLeases);
     this.leasing = prefix === '' ? undefined : new Leasing({ upstream, keepAlives, hub, ask, prefix, bytesMax });
   }
 

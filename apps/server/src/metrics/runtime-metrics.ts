@@ -1,11 +1,11 @@
 import { constants, PerformanceObserver } from 'node:perf_hooks';
 import { getHeapStatistics } from 'node:v8';
 import type { RootLogger } from '../logging/root-logger.ts';
+import { readProcessFacts } from '../process/proc-file.ts';
 import { memoryUsage } from '../process/process-memory.ts';
 import { EventLoopMetrics } from './event-loop-metrics.ts';
 import { counter, counters, gauge, gauges, sample } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
-import { readProcessFacts } from './proc-file.ts';
 
 /** The runtime that `go_info` and `etcd_server_go_version` report in place of Go. */
 export function runtimeName(): string {

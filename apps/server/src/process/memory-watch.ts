@@ -44,6 +44,8 @@ const runtimeBytes = 100 * mebibyte;
 const keyBytes = 160;
 const emptyBytes = 78 * mebibyte;
 
+const heapAdvice = "Node's heap is full, and was sized by the memory at the start: restart the member.";
+
 /** The memory of a process, in bytes. */
 export interface MemoryUse {
   readonly residentBytes: number;
@@ -176,7 +178,9 @@ export class MemoryWatch {
     if (wasShort && !sharing.isShortOfMemory) this.#logger.info('this member has memory again, and takes writes');
     if (!sharing.isShortOfMemory || wasShort) return;
     const { heapBytes, heapBytesMax } = use;
-    this.#refusals.add({ ...this.#fields(dataBytes), 'heap-bytes': heapBytes, 'heap-limit-bytes': heapBytesMax });
+    const fields = { ...this.#fields(dataBytes), 'heap-bytes': heapBytes, 'heap-limit-bytes': heapBytesMax };
+    if (heapBytes > heapBytesMax * fullShare) fields['what-to-do'] += ` ${heapAdvice}`;
+    this.#refusals.add(fields);
   }
 
   /** The share of the process's memory or of its heap that is in use, whichever is more. */

@@ -15,7 +15,7 @@ it.each([
       trims++;
       return 60 * 1024 ** 2;
     },
-    25 * 1024 ** 2,
+    () => 25 * 1024 ** 2,
   );
   for (const mebibytes of looks) note(mebibytes * 1024 ** 2);
   expect(trims).toBe(expected);

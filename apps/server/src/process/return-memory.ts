@@ -20,14 +20,14 @@ const [setDisabled, getDisabled] = [41, 42];
  */
 export function unusedMemoryWatch(
   trim: () => number,
-  spareBytes = 0,
+  spareBytes = () => 0,
 ): (otherBytes: number, isAfterBurst?: boolean) => void {
   let lowestBytes = Number.POSITIVE_INFINITY;
   let looks = 0;
   return (otherBytes, isAfterBurst = false) => {
     lowestBytes = Math.min(lowestBytes, otherBytes);
     looks = otherBytes - lowestBytes < unusedBytesMin ? 0 : looks + 1;
-    const patience = otherBytes - lowestBytes < spareBytes ? spareLooksMin : looksMin;
+    const patience = otherBytes - lowestBytes < spareBytes() ? spareLooksMin : looksMin;
     if (looks >= (isAfterBurst ? 1 : patience)) [lowestBytes, looks] = [trim(), 0];
   };
 }
@@ -36,7 +36,7 @@ export function unusedMemoryWatch(
  * Returns a function to call twice a second, which gives the memory that a burst has left unused back to the system. By
  * itself, glibc returns only the end of its heap. Does nothing with another C library, or before Node 26.
  */
-export function memoryReturner(spareBytes: number): (isAfterBurst: boolean) => void {
+export function memoryReturner(spareBytes: () => number): (isAfterBurst: boolean) => void {
   const trim = fromLibc({ malloc_trim: { arguments: ['u64'], return: 'i32' } })?.malloc_trim;
   const note = unusedMemoryWatch(() => {
     trim?.(0n);

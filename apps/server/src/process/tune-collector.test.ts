@@ -18,7 +18,7 @@ it.each([
 function watched(collect = async () => {}, allowHugePages = (_: boolean) => {}) {
   const now = { utilization: 0, hasUpkeep: false };
   const percents: number[] = [];
-  const look = burstWatch(16 * 1024 ** 3, {
+  const look = burstWatch(() => 16 * 1024 ** 3, {
     takeUtilization: () => {
       const { utilization } = now;
       now.utilization = 0;

@@ -48,7 +48,7 @@ export interface Collector {
  * Returns a function to call twice a second. In a burst it lets the heap grow and use huge pages, and afterwards it
  * collects once. Upkeep also keeps the event loop busy, but would double a member's memory, so it ends a burst.
  */
-export function burstWatch(processBytes: number, collector: Collector): () => void {
+export function burstWatch(processBytes: () => number, collector: Collector): () => void {
   let [percent, busyLooks] = [0, 0];
   let [isBusy, isCollecting] = [false, false];
   return () => {
@@ -57,7 +57,7 @@ export function burstWatch(processBytes: number, collector: Collector): () => vo
     const isLoaded = collector.takeUtilization() >= (isBusy ? calmUtilization : burstUtilization);
     busyLooks = !collector.hasUpkeep() && isLoaded ? busyLooks + 1 : 0;
     isBusy = busyLooks >= burstLooksMin;
-    percent = heapGrowingPercent(collector.heapBytes(), processBytes, isBusy);
+    percent = heapGrowingPercent(collector.heapBytes(), processBytes(), isBusy);
     if (percent !== before) collector.setGrowingPercent(percent);
     collector.allowHugePages(isBusy);
     if (isBusy) return;
@@ -88,9 +88,9 @@ export function upkeepWatch({ member, backups }: Services): () => boolean {
  * Sets when V8 collects garbage, and returns unused memory. Call this when everything is loaded: after a change of
  * flags, V8 ignores the precompiled code of Node's own modules, which costs a start a tenth of a second.
  */
-export function tuneCollector(processBytes: number = processMemoryBytes(), hasUpkeep = () => false): void {
+export function tuneCollector(processBytes: () => number = processMemoryBytes, hasUpkeep = () => false): void {
   let loop = performance.eventLoopUtilization();
-  const returnMemory = memoryReturner(bytesAllowed(limits.garbage, processBytes) / 2);
+  const returnMemory = memoryReturner(() => bytesAllowed(limits.garbage, processBytes()) / 2);
   const look = burstWatch(processBytes, {
     takeUtilization: () => {
       const before = loop;

@@ -6,7 +6,7 @@ import { ConnectionBudget, clientConnectionsMax } from '../compose/connection-li
 import { listenHostsOf } from '../compose/listen-addresses.ts';
 import { ConfigError } from '../config/config-error.ts';
 import { flag } from '../config/flag-kind.ts';
-import { readProcessFacts } from '../metrics/proc-file.ts';
+import { readProcessFacts } from '../process/proc-file.ts';
 import { discoverEndpoints, discoveryFlags } from '../sub-command/discover-endpoints.ts';
 import type { SubCommand } from '../sub-command/sub-command.ts';
 import { type BackendAddress, Backends } from './backends.ts';

@@ -20,7 +20,7 @@ export interface Machine extends Pick<MemberOptions, 'clock' | 'random' | 'disk'
   };
   /** `caller` names the part of the member that logs. */
   readonly log: { named(caller: string): Logger };
-  /** The memory that the member may use, in bytes. */
+  /** The memory that the member may use when it starts, in bytes. For a later change, see `Sharing.resize`. */
   readonly memoryBytes: number;
   readonly mounts: Mounts;
   /** The free space on the disk of a directory, in bytes. */

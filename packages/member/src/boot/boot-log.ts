@@ -51,7 +51,7 @@ export async function createLog(options: BootOptions, directory: string): Promis
   const { memberId, clusterId, fingerprint: told = '' } = options.bootstrap;
   const fingerprint = isFingerprint(told) && told !== emptyFingerprint ? told : undefined;
   const metadata = encodeLogIdentity({ nodeId: memberId, clusterId, fingerprint });
-  const wal = await Wal.create({ ...walOptions(options, directory), metadata });
+  const wal = await Wal.create(Object.assign(walOptions(options, directory), { metadata }));
   const empty = { snapshot: { index: 0, term: 0, confState: undefined }, hardState: { term: 0, vote: 0n, commit: 0 } };
   return founded(options, {
     ...empty,
@@ -98,7 +98,9 @@ export async function openLog(options: BootOptions, { layout, recovery }: Member
       (await readWal({ disk: options.disk, directory, from, onShort })).entries.length === 0;
     await (isRestored ? recovery.beginAgain(doubt) : recovery.changeLog({ kind: 'doubted', doubt }));
   };
-  const { metadata, ...opened } = await Wal.open({ ...walOptions(options, directory), from, onDoubt, onShort });
+  const { metadata, ...opened } = await Wal.open(
+    Object.assign(walOptions(options, directory), { from, onDoubt, onShort }),
+  );
   const { nodeId: memberId, clusterId, fingerprint } = decodeLogIdentity(metadata);
   if (memberId === 0n || clusterId === 0n) {
     await opened.wal.close();
@@ -154,9 +156,10 @@ function walOptions(options: BootOptions, directory: string): WalOptions {
     noSync: options.unsafeNoFsync === true,
     directory,
     clock: options.clock,
-    // A single request may be larger than any limit.
-    pendingBytesMax:
-      bytesAllowed(limits.walBacklog, options.sharing?.processBytes ?? Infinity) + 2 * options.requestBytesMax,
+    // The memory can change. A single request may be larger than any limit.
+    get pendingBytesMax() {
+      return bytesAllowed(limits.walBacklog, options.sharing?.processBytes ?? Infinity) + 2 * options.requestBytesMax;
+    },
     ...(options.failpoints ? { failpoints: options.failpoints } : {}),
     ...(options.walSegmentBytes ? { segmentBytes: options.walSegmentBytes } : {}),
     onFlush: ({ writeMs, syncMs, bytes }) => {

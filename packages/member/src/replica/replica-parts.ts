@@ -162,6 +162,7 @@ function requestParts(options: MemberOptions, booted: BootedMember, parts: Conse
       if (kind !== 'confChange') measures.requests.observe(kind, succeeded, seconds);
     },
   });
+  sharing.follow(limits.writes, (bytes) => pending.resize(bytes));
   const support = new EntrySupport({ ...basics, learnersMax, state, transport });
   const writes = new WritePath({
     clock,

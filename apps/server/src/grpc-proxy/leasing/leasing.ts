@@ -33,7 +33,7 @@ export interface LeasingOptions {
   /** Owners are marked by a key with this prefix. */
   readonly prefix: string;
   /** Of the values that are kept. */
-  readonly bytesMax: number;
+  readonly bytesMax: () => number;
 }
 
 /**
@@ -66,7 +66,9 @@ export class Leasing implements Follower {
       lost: () => this.#keys.clear(),
     });
     this.#keys = new LeasedKeys({
-      bytesMax,
+      get bytesMax() {
+        return bytesMax();
+      },
       clock: upstream.runtime.clock,
       owners: this.#owners,
       lease: () => this.#lease.id,

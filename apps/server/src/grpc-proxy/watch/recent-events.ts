@@ -12,7 +12,7 @@ export interface EventBatch {
 /** What the events of all ranges take together. */
 export interface EventMemory {
   bytes: number;
-  readonly bytesMax: number;
+  bytesMax: number;
 }
 
 /**

@@ -36,9 +36,8 @@ export class SharedWatches implements WatchContext {
     view: ClusterView,
     space: KeySpace | undefined,
     recentBytesMax: number = recentBytes.max,
-    allBytesMax: number = limits.proxyEvents.max,
   ) {
-    this.eventMemory = { bytes: 0, bytesMax: allBytesMax };
+    this.eventMemory = { bytes: 0, bytesMax: limits.proxyEvents.max };
     this.recentBytesMax = recentBytesMax;
     this.upstream = upstream;
     this.view = view;

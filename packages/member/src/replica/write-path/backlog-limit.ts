@@ -34,7 +34,7 @@ export interface BacklogSample {
  */
 export class BacklogLimit {
   /** Upper limit, however fast the disk is. */
-  readonly bytesMax: number;
+  bytesMax: number;
   bytes: number;
   #bytesPerMs = 0;
   #silentMs = 0;
@@ -68,6 +68,12 @@ export class BacklogLimit {
     } else if (waitedMs < waitMsMax / 2) {
       this.bytes = Math.min(this.bytesMax, 2 * this.bytes);
     }
+  }
+
+  /** Changes the upper limit. */
+  resize(bytesMax: number): void {
+    this.bytes = this.bytes === this.bytesMax ? bytesMax : Math.min(this.bytes, bytesMax);
+    this.bytesMax = bytesMax;
   }
 
   /** Called when no write is pending. */

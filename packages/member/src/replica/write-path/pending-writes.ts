@@ -55,6 +55,11 @@ export class PendingWrites {
     this.#limit = new BacklogLimit(options.bytesMax);
   }
 
+  /** Changes what they may hold together. */
+  resize(bytesMax: number): void {
+    this.#limit.resize(bytesMax);
+  }
+
   get size(): number {
     return this.#writes.size;
   }

@@ -31,22 +31,47 @@ function countOpenFiles(): number {
   }
 }
 
+/** A figure of /proc/self/status; 0 if it is missing. */
+function fieldIn(status: string, name: string): number {
+  return Number(new RegExp(`^${name}:\\s*(\\d+)`, 'm').exec(status)?.[1] ?? 0);
+}
+
+/** A soft limit of /proc/self/limits; -1 if there is none, and 0 if it is missing. */
+function limitIn(limits: string, name: string): number {
+  const soft = new RegExp(`^${name}\\s+(\\S+)`, 'm').exec(limits)?.[1] ?? '0';
+  return soft === 'unlimited' ? -1 : Number(soft);
+}
+
+/** What `ulimit -v` and `ulimit -d` limit, in bytes. Both count memory that is only reserved. */
+export interface MappedBytes {
+  readonly addresses: number;
+  readonly data: number;
+}
+
+/** The limits of the process; -1 for none, and 0 if they cannot be read. */
+export function readMappedBytesMax(): MappedBytes {
+  const limits = read('/proc/self/limits');
+  return { addresses: limitIn(limits, 'Max address space'), data: limitIn(limits, 'Max data size') };
+}
+
+/** What counts against those limits without being in use. */
+export function readReservedBytes(): MappedBytes {
+  const status = read('/proc/self/status');
+  const unused = (name: string) => (fieldIn(status, name) - fieldIn(status, 'RssAnon')) * 1024;
+  return { addresses: unused('VmSize'), data: unused('VmData') };
+}
+
 /** Reads /proc, which takes about 100 µs. */
 export function readProcessFacts(): ProcessFacts {
   const status = read('/proc/self/status');
   const limits = read('/proc/self/limits');
   const network = ipTotals(read('/proc/self/net/netstat'));
-  const field = (name: string) => Number(new RegExp(`^${name}:\\s*(\\d+)`, 'm').exec(status)?.[1] ?? 0);
-  const limit = (name: string) => {
-    const soft = new RegExp(`^${name}\\s+(\\S+)`, 'm').exec(limits)?.[1] ?? '0';
-    return soft === 'unlimited' ? -1 : Number(soft);
-  };
   return {
-    threads: field('Threads'),
+    threads: fieldIn(status, 'Threads'),
     openFiles: countOpenFiles(),
-    openFilesMax: limit('Max open files'),
-    virtualMemoryBytes: field('VmSize') * 1024,
-    virtualMemoryBytesMax: limit('Max address space'),
+    openFilesMax: limitIn(limits, 'Max open files'),
+    virtualMemoryBytes: fieldIn(status, 'VmSize') * 1024,
+    virtualMemoryBytesMax: limitIn(limits, 'Max address space'),
     networkReceivedBytes: network.InOctets ?? 0,
     networkSentBytes: network.OutOctets ?? 0,
   };
