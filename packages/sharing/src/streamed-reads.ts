@@ -60,7 +60,7 @@ export class StreamedReads {
         release();
         permit = await this.#gate.enter(account, bytes);
         try {
-          this.#count(bytes);
+          this.count(bytes);
           return await this.#context.turns.run(account, chunk);
         } finally {
           if (isClosed) release();
@@ -74,7 +74,8 @@ export class StreamedReads {
     };
   }
 
-  #count(bytes: number): void {
+  /** Notes bytes that were read, which leave as much garbage. This may collect it, and end connections. */
+  count(bytes: number): void {
     this.#readBytes += bytes;
     if (this.#readBytes < growthBytes) return;
     this.#readBytes = 0;

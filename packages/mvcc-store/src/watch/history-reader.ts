@@ -42,6 +42,7 @@ export class HistoryReader {
   readonly #fanOut: Audience;
   /** For how many records the previous versions have been fetched. */
   #fetchedRecords = Number.POSITIVE_INFINITY;
+  #stepBytes = 0;
   /** Set if it reads only these records, the next one last, and then is past the revision `last`. */
   #only: { readonly places: RecordPlace[]; readonly last: number } | undefined;
 
@@ -59,7 +60,11 @@ export class HistoryReader {
     this.revision = revision;
     this.sub = sub;
     this.slice = new WorkSlice(state, watchStepRecords.max);
-    this.keyAt = (key, at) => state.readKeyAt(key, at, true, floor);
+    this.keyAt = (key, at) => {
+      const kv = state.readKeyAt(key, at, true, floor);
+      this.#spend(0, kv?.length ?? 0);
+      return kv;
+    };
     this.close = state.pins.pin(revision - 1);
     this.#store = store;
     this.#clock = clock;
@@ -172,7 +177,7 @@ export class HistoryReader {
       else if (records > 0 && (records === recordsMax || slice.isOver)) stop = 'paused';
       if (stop !== undefined) return false;
       records++;
-      slice.spend(1, kv.length);
+      this.#spend(1, kv.length);
       add(recordKey, kv);
       if (this.#fanOut.isWithinEvent) stop = 'paused';
       else this.#pass(recordKey);
@@ -181,8 +186,15 @@ export class HistoryReader {
     slice.begin();
     this.#visit(visit);
     if (stop === undefined && this.revision <= end) this.#moveTo(end + 1);
+    this.#store.sharing.streams.count(this.#stepBytes);
+    this.#stepBytes = 0;
     if (this.sub > 0) mark('a revision is read in several steps');
     return stop === 'paused';
+  }
+
+  #spend(records: number, bytes: number): void {
+    this.slice.spend(records, bytes);
+    this.#stepBytes += bytes;
   }
 
   #pass(recordKey: Uint8Array): void {
