@@ -30,6 +30,7 @@ if (process.execArgv.includes('--concurrent-marking-max-worker-num=1')) {
 const { ignoreSignalsLikeGo } = await import('@quorate/node-ports');
 ignoreSignalsLikeGo();
 (await import('@quorate/discovery/internal')).replaceNodeLookups();
+(await import('./process/return-memory.ts')).limitArenas();
 const { tuneCollector, upkeepWatch } = await import('./process/tune-collector.ts');
 const [subCommand, ...words] = process.argv.slice(2);
 if (subCommand === 'gateway') {
@@ -50,7 +51,7 @@ if (subCommand === 'gateway') {
   (await import('./process/exit-despite-hung-files.ts')).exitDespiteHungFiles();
   const start: StartServer = async (config, log, configFile) => {
     const { processMemoryBytes, requireRoomToRun } = await import('./process/process-memory.ts');
-    requireRoomToRun();
+    await requireRoomToRun();
     const { serveMember } = await import('./compose/start-member.ts');
     const { endProcess } = await import('./process/end-process.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');

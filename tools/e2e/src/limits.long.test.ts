@@ -8,6 +8,7 @@ import { callUnary, openChannel } from './client/unary-call.ts';
 import { gaugeOf } from './metrics/scrape.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { startProxy } from './process/start-proxy.ts';
+import { inRepository } from './programs/repository.ts';
 
 const mebibyte = 1024 ** 2;
 const post = (endpoint: string, path: string, body: string) =>
@@ -62,6 +63,19 @@ if (process.platform === 'linux') {
     expect(await gaugeOf(member, 'quorate_memory_limit_bytes')).toBeLessThan((gibibytes - 0.5) * 1024 * mebibyte);
     expect(member.log.raw.join('\n')).not.toContain('no thread of its own');
     member.assertCleanLog();
+  });
+
+  it('under ulimit -v, a member without the launcher and with many threads has room for its limit', async () => {
+    const program = [process.execPath, inRepository('apps/server/dist/program/main.js')];
+    await using member = await MemberProcess.prepare({ program, environment: { UV_THREADPOOL_SIZE: '64' } });
+    member.startThrough(['sh', '-c', `ulimit -v ${3 * mebibyte} && exec "$@"`, 'sh']);
+    member.start([member]);
+    await member.ready();
+    const addressBytes = await gaugeOf(member, 'process_virtual_memory_bytes');
+    const limitBytes = await gaugeOf(member, 'quorate_memory_limit_bytes');
+    expect(limitBytes).toBeGreaterThan(400 * mebibyte);
+    // Both figures include what it uses already.
+    expect(addressBytes + limitBytes).toBeLessThan((3072 + 100) * mebibyte);
   });
 
   it.each(['-v 1572864', '-d 716800'])('a member refuses to start under ulimit %s', async (limit) => {

@@ -1,3 +1,4 @@
+import { access } from 'node:fs/promises';
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 import type { Logger } from '@quorate/ports';
@@ -56,7 +57,9 @@ export const processMemoryBytes: () => number = memoryReader({
 });
 
 /** Throws if Node's own reservations use up a `ulimit`. V8 would abort the process at its next thread or allocation. */
-export function requireRoomToRun(): void {
+export async function requireRoomToRun(): Promise<void> {
+  // This starts Node's thread pool, so that its stacks count as reserved: 8 MiB each, and one for each processor.
+  await access('/').catch(() => {});
   if (processMemoryBytes() >= startBytesMin) return;
   throw new Error(
     'the limits of this process leave too little memory beside what Node reserves; raise or remove them: ulimit -v ' +

@@ -1,6 +1,7 @@
 import type { FunctionDefinitions } from 'node:ffi';
 import { getHeapStatistics } from 'node:v8';
 import { loadFfi } from '@quorate/node-ports';
+import { readMappedBytesMax } from './proc-file.ts';
 
 /** Memory counts as unused if it was at each of this many looks. Under load, garbage soon fills it again. */
 const looksMin = 3;
@@ -10,6 +11,9 @@ const spareLooksMin = 30;
 
 /** Less is not worth the page faults that follow, in bytes. */
 const unusedBytesMin = 16 * 1024 ** 2;
+
+/** `M_ARENA_MAX` */
+const arenasMaxOption = -8;
 
 /** `PR_SET_THP_DISABLE` and `PR_GET_THP_DISABLE` */
 const [setDisabled, getDisabled] = [41, 42];
@@ -64,6 +68,15 @@ export function hugePageSwitch(): (areAllowed: boolean) => void {
     if (areAllowed !== wereAllowed) prctl(setDisabled, areAllowed ? 0n : 1n, 0n, 0n, 0n);
     wereAllowed = areAllowed;
   };
+}
+
+/**
+ * Under `ulimit -v`, keeps glibc from reserving 64 MiB of addresses for each thread, until none are left for the heap.
+ * Call it before threads start. Does nothing with another C library, or before Node 26.
+ */
+export function limitArenas(): void {
+  if (readMappedBytesMax().addresses <= 0) return;
+  fromLibc({ mallopt: { arguments: ['i32', 'i32'], return: 'i32' } })?.mallopt(arenasMaxOption, 2);
 }
 
 function fromLibc<const Definitions extends FunctionDefinitions>(definitions: Definitions) {
