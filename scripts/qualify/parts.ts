@@ -63,6 +63,7 @@ const beyondCi = [
   ...['documents', 'backup-story', 'console-backups', 'writers', 'terminal', 'log-lines', 'profiles'],
   ...['compare-plain', 'compare-etcdutl', 'compare-flag-positions', 'chain/real-etcd', 'mixed', 'shadow'],
   ...['applications', 'backup-days', 'proxy-workload', 'torture', 'network-faults', 'proxies', 'unix-sockets'],
+  'member-names',
 ];
 
 /** The rest of `.ci/run`. The verdict runs the newest release's tests and the first seeds later, with all others. */

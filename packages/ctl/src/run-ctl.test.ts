@@ -63,12 +63,14 @@ it('does not write only the first word of a value', async () => {
   expect([code, stderr]).toEqual([128, expect.stringContaining('Hint: Quote a value with spaces: "hello world"')]);
 });
 
-it('says where the ID of a member is shown', async () => {
-  for (const words of [
-    ['member', 'remove', 'm1'],
-    ['move-leader', 'm1'],
-  ])
-    expect((await run('quoratectl', words)).stderr).toContain('Hint: See `member list` for the IDs.');
+it.each(['a,b', 'a=b', '', ' a', 'a ', '"a"'])('adds no member called %j', async (name) => {
+  const { code, stderr } = await run(
+    'etcdctl',
+    ['member', 'add', name, '--peer-urls=http://127.0.0.1:1'],
+    {},
+    AbortSignal.abort(),
+  );
+  expect([code, stderr]).toEqual([128, expect.stringContaining('cannot stand in --initial-cluster')]);
 });
 
 describe('endpoints', () => {

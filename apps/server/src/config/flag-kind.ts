@@ -204,7 +204,10 @@ export const flag = {
 export function parseMemberIds(text: string): bigint[] {
   return (text.match(/[^\s,]+/g) ?? []).map((word) => {
     const id = parseHexId(word);
-    if (id === undefined) throw new FlagValueError(`"${word}" is not a member id in hexadecimal`);
+    if (id === undefined)
+      throw new FlagValueError(
+        `"${word}" is not a member id in hexadecimal; a name would also stand for the successor of the lost member`,
+      );
     return id;
   });
 }

@@ -125,7 +125,7 @@ export class Cluster implements Disposable {
     request: Request,
     options?: CallOptions,
   ): Promise<Response> {
-    return this.call(method, request, 'read', options).catch(this.#explain);
+    return this.call(method, request, 'read', options).catch(this.#explain(options));
   }
 
   /** Makes a call that may change something. It is not retried if it may have been executed. */
@@ -135,7 +135,7 @@ export class Cluster implements Disposable {
     options?: CallOptions,
   ): Promise<Response> {
     if (destructive.test(method.name)) this.#sayWhere();
-    return this.call(method, request, 'write', options).catch(this.#explain);
+    return this.call(method, request, 'write', options).catch(this.#explain(options));
   }
 
   /** Yields the messages that the server streams back. */
@@ -147,7 +147,7 @@ export class Cluster implements Disposable {
     try {
       yield* readMessages((await this.#open()).transport, method, request, options);
     } catch (error) {
-      throw explainError(error, this.#context);
+      throw explainError(error, this.#context, options.endpoint);
     }
   }
 
@@ -170,7 +170,9 @@ export class Cluster implements Disposable {
     return this.#connection;
   }
 
-  readonly #explain = (error: unknown) => Promise.reject(explainError(error, this.#context));
+  #explain({ endpoint }: CallOptions = {}) {
+    return (error: unknown) => Promise.reject(explainError(error, this.#context, endpoint));
+  }
 
   /** Makes a call, and rejects with the client's own error. */
   async call<Request, Response>(

@@ -25,7 +25,8 @@ const hints: Readonly<Record<string, string>> = {
   'root-user-missing': 'First `user add root`, then `auth enable`.',
   'invalid-auth-mgmt': 'The user root and the role root are needed while authentication is on: see `auth disable`.',
   'permission-not-granted': 'Give the range exactly as it was granted, with --prefix or --from-key: see `role get`.',
-  'member-not-found': 'Members are named by the ID that `member list` shows in the first column.',
+  'member-not-found': 'Give a name or an ID that `member list` shows.',
+  'bad-leader-transferee': 'Give a name or an ID that `member list` shows. A learner cannot lead.',
   unhealthy: 'A member is down or has just connected. Wait a few seconds, or remove a lost member before you add one.',
   'learner-not-ready': 'The learner is still copying the data, or is not running. Try again once it has caught up.',
   unimplemented: 'The server is too old for this command.',
@@ -47,8 +48,12 @@ function mayHaveChanged({ method = '', mayHaveExecuted }: EtcdError): boolean {
   return mayHaveExecuted && /\.KV\/(Put|DeleteRange|Txn)$/.test(method);
 }
 
-/** Converts a client error to the one that etcd's tools report. Returns any other error unchanged. */
-export function explainError(error: unknown, { flags }: CommandContext): unknown {
+/**
+ * Converts a client error to the one that etcd's tools report. Returns any other error unchanged.
+ *
+ * @param asked the endpoint, if the call was for only one
+ */
+export function explainError(error: unknown, { flags }: CommandContext, asked?: string): unknown {
   if (!isEtcdError(error)) return error;
   if (error.code === 'aborted') return new CtlError(exitCode.interrupted, 'context canceled');
   const isLogin = error.method?.endsWith('/Authenticate') === true;
@@ -56,7 +61,7 @@ export function explainError(error: unknown, { flags }: CommandContext): unknown
     const isDiscovered = flags.has('discovery-srv') && flags.string('discovery-srv') !== '';
     const isGiven = flags.has('endpoints') && !isDiscovered;
     const endpoints = isGiven ? flags.strings('endpoints') : [error.endpoint ?? 'the endpoints of --discovery-srv'];
-    const why = noAnswerFrom(endpoints, reasonsOf(error));
+    const why = noAnswerFrom(asked ? [asked] : endpoints, reasonsOf(error));
     const hint = isLogin ? why.replaceAll('--command-timeout', '--dial-timeout') : why;
     return new CtlError(
       exitCode.error,

@@ -6,7 +6,7 @@ import { doctorCommand } from '../commands/doctor/doctor-command.ts';
 import { endpointVersionCommand } from '../commands/endpoint/endpoint-commands.ts';
 import { delWithDryRun, keysCommands } from '../commands/keys/keys-commands.ts';
 import { leasePruneCommand } from '../commands/lease/lease-commands.ts';
-import { memberWithReplace } from '../commands/member/member-commands.ts';
+import { memberWithReplace, withNameOrId } from '../commands/member/member-commands.ts';
 import {
   snapshotCommand,
   snapshotRestoreCommand,
@@ -58,6 +58,7 @@ export function quoratectl(works: ProgramWorks): Tool {
         ...clusterCommands.map((command) => {
           if (command.name === 'defrag') return defragBoth(command, works);
           if (command.name === 'member') return memberWithReplace(command);
+          if (command.name === 'move-leader') return withNameOrId(command);
           if (command.name === 'lease')
             return { ...command, subcommands: [...(command.subcommands ?? []), leasePruneCommand] };
           if (command.name === 'endpoint')

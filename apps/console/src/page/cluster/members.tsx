@@ -87,7 +87,8 @@ function versionText(view: ClusterView): string | undefined {
 function Role({ member, view }: { readonly member: MemberView; readonly view: ClusterView }) {
   const { id, name, status, isLearner } = member;
   if (status === undefined) {
-    if (name === '') return <span class="badge warning">{isLearner ? 'Learner, never started' : 'Never started'}</span>;
+    if (name === '' || (isLearner && member.clientUrls.length === 0))
+      return <span class="badge warning">{isLearner ? 'Learner, never started' : 'Never started'}</span>;
     if (isInCluster(member, view)) return <span class="badge warning">Connected, status unknown</span>;
     return <span class="badge critical">No response</span>;
   }

@@ -174,8 +174,11 @@ export function AddMember({ view, onClose }: { readonly view: ClusterView; reado
   const isLearner = wantsLearner || !mayVoteAtOnce;
   const add = async (fields: FormData) => {
     const peerURLs = String(fields.get('urls')).match(/[^\s,]+/g) ?? [];
+    const name = String(fields.get('name')).trim();
+    if (name !== '' && seen.state.members.some((other) => other.name === name && !hasPeerUrlOf(other, peerURLs)))
+      throw new Error(`There is a member called ${nameText(name)} already. Choose another name.`);
     const response = await call<AddResponse>('cluster/member/add', { peerURLs, isLearner });
-    await awaitStart(response, String(fields.get('name')).trim(), 'The member was added.');
+    await awaitStart(response, name, 'The member was added.');
   };
   return (
     <Confirm title="Add a member" action="Add" seen={seen} onClose={onClose} onConfirm={add}>

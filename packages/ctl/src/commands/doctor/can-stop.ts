@@ -4,6 +4,7 @@ import type { CommandContext } from '../../command-spec.ts';
 import { needsOtherCertificates } from '../../connection/connection-reasons.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';
+import { listOf, memberCalled } from '../member/find-member.ts';
 import type { MemberSource } from './member-source.ts';
 import { shownLine } from './report.ts';
 
@@ -23,16 +24,13 @@ export async function canStop(context: CommandContext, source: MemberSource, wan
     throw new CtlError(status, `nothing could be checked: ${message}`, hint);
   });
   if (context.io.interrupted.aborted) throw new CtlError(exitCode.interrupted, 'context canceled');
-  const id = wanted.toLowerCase().replace(/^0+/, '');
-  const named = stopAnswersOf(view).answers.filter(({ member }) => member.name === wanted || member.id === id);
-  const [answer] = named;
-  if (answer === undefined || named.length > 1) {
-    const members = view.members.map(({ name, id }) => `${name} (${id})`.trim()).join(', ');
-    throw badArguments(
-      `${answer ? 'several members are' : 'no member is'} called "${wanted}"`,
-      `Name one of ${members}.`,
-    );
-  }
+  const answers = stopAnswersOf(view).answers.map((each) => ({
+    ...each.member,
+    id: BigInt(`0x${each.member.id}`),
+    each,
+  }));
+  const answer = memberCalled(wanted, answers)?.each;
+  if (answer === undefined) throw badArguments(`no member is called "${wanted}"`, `Name one of ${listOf(answers)}.`);
   const { member, text } = answer;
   await print(context, {
     simple: (out) => out.put(shownLine(text)),

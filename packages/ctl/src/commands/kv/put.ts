@@ -37,7 +37,7 @@ export function putRequest(args: readonly string[], flags: Flags, input?: Uint8A
   return PutRequest.create({
     key: losslessBytes(key),
     value: input ?? losslessBytes(given ?? ''),
-    lease: parseHexId(flags.string('lease'), 'lease ID', 'int64'),
+    lease: parseHexId(flags.string('lease'), 'lease ID'),
     prevKv: flags.bool('prev-kv'),
     ignoreValue,
     ignoreLease: flags.bool('ignore-lease'),

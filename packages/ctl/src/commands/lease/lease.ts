@@ -103,5 +103,5 @@ async function withPrefix<T>(what: string, work: Promise<T>): Promise<T> {
 export function leaseArgument(args: readonly string[], missing: string): bigint {
   const [text] = args;
   if (text === undefined || args.length > 1) throw badArguments(missing);
-  return parseHexId(text, 'lease ID arg', 'int64');
+  return parseHexId(text, 'lease ID arg');
 }

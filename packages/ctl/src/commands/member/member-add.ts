@@ -1,3 +1,4 @@
+import { splitNamedList } from '@quorate/ports';
 import { keyText, shellWord } from '@quorate/ports/internal';
 import { hexId, type Member, MemberAddRequest, MemberAddResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
@@ -6,6 +7,7 @@ import { badArguments, CtlError, exitCode, isUnimplemented } from '../../ctl-err
 import { writeText } from '../../ctl-io.ts';
 import { messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
+import { listOf, membersCalled } from './find-member.ts';
 import { withHexIds } from './hex-ids.ts';
 import { peerUrlsOf } from './member-change.ts';
 
@@ -24,7 +26,9 @@ export async function memberAdd(context: CommandContext): Promise<void> {
   const isLearner = flags.bool('learner');
   const promotes = flags.has('promote') && flags.bool('promote');
   if (promotes && !isLearner) throw badArguments('--promote needs --learner');
+  requireUsableName(name);
   using cluster = await Cluster.connect(context);
+  await requireFreeName(cluster, name, peerUrls);
   const method = services['etcdserverpb.Cluster'].MemberAdd;
   const response = promotes
     ? await addToPromote(cluster, peerUrls)
@@ -41,6 +45,30 @@ export async function memberAdd(context: CommandContext): Promise<void> {
   if (flags.string('write-out') === 'simple') {
     writeText(io.stdout, `\n${startSettings(name, response.member, response.members).join('\n')}\n`);
   }
+}
+
+/** Throws unless a member reads this name back from `--initial-cluster`. */
+export function requireUsableName(name: string): void {
+  if (name !== '' && splitNamedList(`${name}=url`).get(name)?.join() === 'url') return;
+  throw badArguments(
+    `${JSON.stringify(name)} cannot stand in --initial-cluster: choose a name without "," and "=", and without spaces or quotes around it`,
+  );
+}
+
+/** In `--initial-cluster`, two members with one name would be one. If a URL is taken too, the server says so. */
+async function requireFreeName(cluster: Cluster, name: string, peerUrls: readonly string[]): Promise<void> {
+  const namesakes = async (linearizable: boolean) => {
+    const { members } = await cluster.read(services['etcdserverpb.Cluster'].MemberList, { linearizable });
+    const isUrlTaken = members.some((member) => member.peerUrls.some((url) => peerUrls.includes(url)));
+    return isUrlTaken ? [] : membersCalled(name, members);
+  };
+  // The first list needs no quorum, but may still have a member that was just removed.
+  const taken = (await namesakes(false)).length > 0 ? await namesakes(true) : [];
+  if (taken.length === 0) return;
+  throw badArguments(
+    `nothing was added: "${name}" already stands for ${listOf(taken)}. Choose another name, or remove that member first`,
+    'If it has lost its data, use `member replace`. If it has moved, use `member update`.',
+  );
 }
 
 async function addToPromote(cluster: Cluster, peerUrls: string[]): Promise<MemberAddResponse> {

@@ -16,15 +16,18 @@ import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
-import { parseHexId } from '../../text/parse-hex-id.ts';
+import { findMember } from './find-member.ts';
 import { withHexIds } from './hex-ids.ts';
 
 const members = services['etcdserverpb.Cluster'];
 
-/** `member remove <memberID>` */
+const badId = (reason: string) => `bad member ID arg (${reason}), expecting ID in Hex`;
+
+/** `member remove <member>` */
 export async function memberRemove(context: CommandContext): Promise<void> {
-  const id = memberArgument(context.args);
+  const word = memberArgument(context.args);
   using cluster = await Cluster.connect(context);
+  const { id } = await findMember(context, cluster, word, badId);
   const response = await cluster.write(members.MemberRemove, MemberRemoveRequest.create({ id }));
   const sentence = memberSentence(id, 'removed from', response.header);
   await print(
@@ -33,11 +36,12 @@ export async function memberRemove(context: CommandContext): Promise<void> {
   );
 }
 
-/** `member update <memberID> --peer-urls=…` */
+/** `member update <member> --peer-urls=…` */
 export async function memberUpdate(context: CommandContext): Promise<void> {
-  const id = memberArgument(context.args);
+  const word = memberArgument(context.args);
   const peerUrls = peerUrlsOf(context.flags.string('peer-urls'));
   using cluster = await Cluster.connect(context);
+  const { id } = await findMember(context, cluster, word, badId);
   const response = await cluster.write(members.MemberUpdate, MemberUpdateRequest.create({ id, peerUrls }));
   const sentence = memberSentence(id, 'updated in', response.header);
   await print(
@@ -46,10 +50,11 @@ export async function memberUpdate(context: CommandContext): Promise<void> {
   );
 }
 
-/** `member promote <memberID>` */
+/** `member promote <member>` */
 export async function memberPromote(context: CommandContext): Promise<void> {
-  const id = memberArgument(context.args);
+  const word = memberArgument(context.args);
   using cluster = await Cluster.connect(context);
+  const { id } = await findMember(context, cluster, word, badId);
   const response = await cluster.write(members.MemberPromote, MemberPromoteRequest.create({ id }));
   const sentence = memberSentence(id, 'promoted in', response.header);
   await print(context, messageAnswer(MemberPromoteResponse, response, { simple: (out) => out.line(sentence) }));
@@ -60,14 +65,14 @@ function memberSentence(id: bigint, did: string, header: ResponseHeader | undefi
 }
 
 /**
- * Returns the member id, which must be the command's only argument.
+ * Returns the member's name or id, which must be the command's only argument.
  *
  * @throws {CtlError}
  */
-function memberArgument(args: readonly string[]): bigint {
+function memberArgument(args: readonly string[]): string {
   const [text] = args;
   if (text === undefined || args.length > 1) throw badArguments('member ID is not provided');
-  return parseHexId(text, 'member ID arg', 'uint64');
+  return text;
 }
 
 /** The URLs in `--peer-urls`, as members spell them. etcd would store those of an update unchecked. */

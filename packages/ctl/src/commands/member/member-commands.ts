@@ -69,7 +69,7 @@ export function memberWithReplace(member: CommandSpec): CommandSpec {
   const promote = boolFlag('promote', 'let the learner promote itself once it has kept up with the leader for 10s');
   const replace: CommandSpec = {
     name: 'replace',
-    parameters: '<memberName> [options]',
+    parameters: '<member> [options]',
     completes: ['members'],
     short: 'Replaces a member that has lost its data',
     long: [
@@ -83,5 +83,16 @@ export function memberWithReplace(member: CommandSpec): CommandSpec {
   const subcommands = (member.subcommands ?? []).map((command) =>
     command.name === 'add' ? { ...command, flags: [...(command.flags ?? []), promote] } : command,
   );
-  return { ...member, subcommands: [...subcommands, replace] };
+  return { ...member, subcommands: [...subcommands, replace].map(withNameOrId) };
+}
+
+/** Says that a command takes a name too, if it takes a member. The help of `etcdctl` stays that of etcd. */
+export function withNameOrId(command: CommandSpec): CommandSpec {
+  const { completes, parameters = '', short, long = `${short.replace(/\.$/, '')}.\n` } = command;
+  if (completes?.[0] !== 'members') return command;
+  return {
+    ...command,
+    parameters: parameters.replace(/<.*>/, '<member>'),
+    long: `${long}Give the member's name or its ID.\n`,
+  };
 }

@@ -1,4 +1,4 @@
-import { hexId, MemberListRequest, MemberListResponse, services } from '@quorate/protocol';
+import { hexId, type Member, MemberListRequest, MemberListResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { field, headerFields, idField, messageAnswer } from '../../printing/message-answer.ts';
@@ -13,18 +13,22 @@ export async function memberList(context: CommandContext): Promise<void> {
   const request = MemberListRequest.create({ linearizable: !isSerializable(context.flags) });
   using cluster = await Cluster.connect(context);
   const response = await cluster.read(services['etcdserverpb.Cluster'].MemberList, request);
-  await print(context, withHexIds(context, memberListAnswer(response)));
+  await print(context, withHexIds(context, memberListAnswer(response, context)));
 }
 
-function memberListAnswer(response: MemberListResponse): Answer {
+function memberListAnswer(response: MemberListResponse, { tool }: CommandContext): Answer {
   const { header, members } = response;
-  const rows = members.map(({ id, name, peerUrls, clientUrls, isLearner }) => [
-    hexId(id),
-    name === '' ? 'unstarted' : 'started',
-    name,
-    peerUrls.join(','),
-    clientUrls.join(','),
-    String(isLearner),
+  // Founders and successors have a name before they run, but no client URLs. Scripts expect etcdctl to call such
+  // founders started.
+  const hasStarted = ({ name, clientUrls, isLearner }: Member) =>
+    name !== '' && (clientUrls.length > 0 || (!isLearner && tool.name === 'etcdctl'));
+  const rows = members.map((member) => [
+    hexId(member.id),
+    hasStarted(member) ? 'started' : 'unstarted',
+    member.name,
+    member.peerUrls.join(','),
+    member.clientUrls.join(','),
+    String(member.isLearner),
   ]);
   return {
     ...messageAnswer(MemberListResponse, response, {

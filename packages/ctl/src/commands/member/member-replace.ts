@@ -7,7 +7,9 @@ import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
 import { messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
+import { memberCalled } from './find-member.ts';
 import { withHexIds } from './hex-ids.ts';
+import { requireUsableName } from './member-add.ts';
 import { peerUrlsOf } from './member-change.ts';
 
 const { MemberAdd, MemberList, MemberRemove } = services['etcdserverpb.Cluster'];
@@ -34,7 +36,7 @@ export async function memberReplace(context: CommandContext): Promise<void> {
     : await replace(context, cluster, lost, members);
   const id = hexId(response.member?.id ?? 0n);
   // etcd keeps no name for a member that has not started.
-  const ownName = lost.name || (name === hexId(lost.id) ? '' : name);
+  const ownName = lost.name || (memberCalled(name, members) ? '' : name);
   const peers = response.members.map((member) => ({ ...member, id: hexId(member.id) }));
   const answer = messageAnswer(MemberAddResponse, response, {
     simple: (out) => {
@@ -52,10 +54,11 @@ export async function memberReplace(context: CommandContext): Promise<void> {
 
 /** Finds a member by name or id. Undefined if it is gone, and `peerUrls` say where its successor will run. */
 function findMember(members: readonly Member[], name: string, peerUrls: string[] | undefined): Member | undefined {
-  const named = members.filter((each) => each.name === name || hexId(each.id) === name);
-  if (named.length > 1) throw badArguments(`${named.length} members are called ${name}`, 'Give the ID instead.');
-  if (named[0] || peerUrls) {
-    return named[0] ?? members.find((each) => each.name === '' && `${each.peerUrls}` === `${peerUrls}`);
+  const called = memberCalled(name, members);
+  if (called) return called;
+  if (peerUrls) {
+    requireUsableName(name);
+    return members.find((each) => each.name === '' && `${each.peerUrls}` === `${peerUrls}`);
   }
   throw new CtlError(
     exitCode.error,

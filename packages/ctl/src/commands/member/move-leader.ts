@@ -1,25 +1,28 @@
-import { hexId, MoveLeaderRequest, MoveLeaderResponse, StatusRequest, services } from '@quorate/protocol';
+import { hexId, MoveLeaderRequest, MoveLeaderResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
-import { badArguments } from '../../ctl-error.ts';
+import { badArguments, CtlError } from '../../ctl-error.ts';
 import { messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
-import { parseInteger } from '../../text/parse-integer.ts';
+import { findMember } from './find-member.ts';
 
 const maintenance = services['etcdserverpb.Maintenance'];
 
-/** `move-leader <transferee-member-id>` */
+/** `move-leader <member>` */
 export async function moveLeader(context: CommandContext): Promise<void> {
-  const target = targetOf(context.args);
+  const [word, ...more] = context.args;
+  if (word === undefined || more.length > 0) throw badArguments('move-leader command needs 1 argument');
   using cluster = await Cluster.connect(context);
-  const leader = await findLeader(cluster);
-  if (leader === undefined) {
-    const endpoints = cluster.endpoints.join(' ');
-    throw badArguments(`no leader endpoint given at [${endpoints}]`, 'See `endpoint status --cluster` for the leader.');
-  }
-  const { endpoint, id } = leader;
+  const { id: target, name } = await findMember(context, cluster, word, String);
+  const { endpoint, id } = await findLeader(context, cluster);
   const request = MoveLeaderRequest.create({ targetId: target });
-  const response = await cluster.write(maintenance.MoveLeader, request, { endpoint });
+  const response = await cluster.write(maintenance.MoveLeader, request, { endpoint }).catch(async (error) => {
+    const isLate = error instanceof CtlError && /deadline exceeded|timed out/.test(error.message);
+    const status = isLate ? await cluster.read(maintenance.Status, {}, { endpoint }).catch(() => undefined) : undefined;
+    if (status?.leader !== id) throw error;
+    const hint = `${name || hexId(target)} has not taken over, and ${endpoint} still leads. That member is down, cut off or far behind: see \`doctor\`.`;
+    throw new CtlError(error.exitCode, error.message, hint);
+  });
   await print(
     context,
     messageAnswer(MoveLeaderResponse, response, {
@@ -28,16 +31,21 @@ export async function moveLeader(context: CommandContext): Promise<void> {
   );
 }
 
-async function findLeader(cluster: Cluster): Promise<{ endpoint: string; id: bigint } | undefined> {
-  for (const endpoint of cluster.endpoints) {
-    const { header, leader } = await cluster.read(maintenance.Status, StatusRequest.create(), { endpoint });
-    if (leader === header?.memberId) return { endpoint, id: leader };
+/** Asks all endpoints at once, so that one that is down holds up nothing. */
+async function findLeader({ io }: CommandContext, cluster: Cluster): Promise<{ endpoint: string; id: bigint }> {
+  const found = new AbortController();
+  const signal = AbortSignal.any([io.interrupted, found.signal]);
+  const ask = async (endpoint: string) => {
+    const { header, leader } = await cluster.read(maintenance.Status, {}, { endpoint, signal });
+    return leader === header?.memberId ? { endpoint, id: leader } : Promise.reject();
+  };
+  try {
+    return await Promise.any([...new Set(cluster.endpoints)].map(ask));
+  } catch (error) {
+    const hint = 'See `endpoint status --cluster` for the leader.';
+    const failure = (error as AggregateError).errors.find(Boolean);
+    throw failure ?? badArguments(`no leader endpoint given at [${cluster.endpoints.join(' ')}]`, hint);
+  } finally {
+    found.abort();
   }
-  return undefined;
-}
-
-function targetOf(args: readonly string[]): bigint {
-  const [text] = args;
-  if (text === undefined || args.length > 1) throw badArguments('move-leader command needs 1 argument');
-  return parseInteger(text, 16, 'uint64', (reason) => badArguments(reason, 'See `member list` for the IDs.'));
 }

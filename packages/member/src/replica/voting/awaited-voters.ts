@@ -38,7 +38,10 @@ export class AwaitedVoters {
       () => clock.monotonicMs(),
     );
     const ids = lostMemberIds.filter((id) => id === booted.log.memberId || !booted.state.membership.get(id)).map(hexId);
-    if (ids.length > 0) logger.warn('--lost-members has ids that are not those of other members', { ids });
+    if (ids.length === 0) return;
+    // A name such as db4 passes for an id.
+    const members = booted.state.membership.list().map(({ id, name }) => `${name} (${hexId(id)})`);
+    logger.warn('--lost-members has ids that are not those of other members', { ids, members });
   }
 
   get withheld(): WithheldVote | undefined {
