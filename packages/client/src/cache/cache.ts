@@ -2,7 +2,7 @@ import type { EventEmitter } from 'node:events';
 import type { KeyValue } from '@quorate/protocol';
 import type { BytesLike } from '../kv/bytes.ts';
 import type { KeySelector } from '../kv/key-range.ts';
-import type { WatchEvent } from '../watch/watch-options.ts';
+import type { DeleteEvent, PutEvent, WatchEvent } from '../watch/watch-options.ts';
 
 export interface CacheOptions {
   /** Cache only the keys for which this returns `true`. */
@@ -14,6 +14,8 @@ export interface CacheOptions {
 /** Events of a {@link Cache}. The cache already includes a change when it emits the event. */
 export interface CacheEvents {
   event: [WatchEvent];
+  put: [PutEvent];
+  delete: [DeleteEvent];
   /**
    * The range was read again, because the history in between had been compacted, the cluster was started empty,
    * restored or replaced, or the keys could not be compared. The differences were emitted as events. The revision may

@@ -1,10 +1,11 @@
-import { EventEmitter } from 'node:events';
+import type { EventEmitter } from 'node:events';
 import { Changes } from '@quorate/client-core';
 import type { KeyValue } from '@quorate/protocol';
 import { unlessAborted } from '@quorate/protocol/internal';
 import { backOff, type ClientRuntime, isOutage } from '../connection/until-answered.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError } from '../errors/local-errors.ts';
+import { emitterOf } from '../known-events.ts';
 import { refuseUnknown } from '../known-options.ts';
 import { type BytesLike, toBytes } from '../kv/bytes.ts';
 import { type KeyRange, type KeySelector, toKeyRange } from '../kv/key-range.ts';
@@ -20,8 +21,19 @@ import { SortedKeys } from './sorted-keys.ts';
 /** Pause before asking for progress again, if the member lags or the revision does not exist yet. */
 const progressPauseMs = 20;
 
+const Emitter: new () => EventEmitter<CacheEvents> = emitterOf<CacheEvents>('a cache', {
+  event: true,
+  put: true,
+  delete: true,
+  resync: true,
+  stale: true,
+  current: true,
+  error: true,
+  end: true,
+});
+
 /** A cache that reads its range once and then follows it with a watch. */
-export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
+export class WatchedCache extends Emitter implements Cache {
   readonly #store: Store;
   readonly #runtime: ClientRuntime;
   readonly #selector: KeyRange;
@@ -161,12 +173,18 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
     // It is lower than before if the cluster was restored.
     this.#revision = revision;
     this.#moves.announce();
-    for (const change of changes) this.emit('event', change);
+    for (const change of changes) this.#announce(change);
     if (this.#isReady) this.emit('resync', revision);
     if (!this.#isReady) this.#becomeCurrent();
     this.#isReady = true;
     this.#ready.resolve();
     return seen;
+  }
+
+  #announce(change: WatchEvent): void {
+    this.emit('event', change);
+    if (change.type === 'put') this.emit('put', change);
+    else this.emit('delete', change);
   }
 
   #becomeStale(reason: Error): void {
@@ -245,7 +263,7 @@ export class WatchedCache extends EventEmitter<CacheEvents> implements Cache {
       for await (const { events, revision } of watcher.batches()) {
         const changes = events.flatMap((event) => this.#apply(event) ?? []);
         this.#moveTo(revision);
-        for (const change of changes) this.emit('event', change);
+        for (const change of changes) this.#announce(change);
       }
       return outcome;
     } finally {

@@ -1,15 +1,18 @@
-import { EventEmitter } from 'node:events';
+import type { EventEmitter } from 'node:events';
 import { notice } from '../connection/call-events.ts';
 import type { CallOptions } from '../connection/call-options.ts';
 import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
 import { isEtcdError, type LeaseLostError } from '../errors/etcd-error.ts';
 import { closedError } from '../errors/local-errors.ts';
+import { emitterOf } from '../known-events.ts';
 import { refuseUnknown } from '../known-options.ts';
 import type { Lease, LeaseEvents, Leases, TimeToLive } from './lease.ts';
 import type { LeaseHolder, LeaseKeeper } from './lease-keeper.ts';
 
+const Emitter: new () => EventEmitter<LeaseEvents> = emitterOf<LeaseEvents>('a lease', { alive: true, lost: true });
+
 /** The handle of a lease. */
-export class KeptLease extends EventEmitter<LeaseEvents> implements Lease, LeaseHolder {
+export class KeptLease extends Emitter implements Lease, LeaseHolder {
   readonly id: bigint;
   readonly #leases: Leases;
   readonly #keeper: LeaseKeeper;

@@ -1,9 +1,10 @@
-import { EventEmitter, once } from 'node:events';
+import { type EventEmitter, once } from 'node:events';
 import type { CallOptions } from '../connection/call-options.ts';
 import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
 import { withinTimeLimit } from '../connection/time-limit.ts';
 import { backOff, patienceWith, untilAnswered } from '../connection/until-answered.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
+import { emitterOf } from '../known-events.ts';
 import { refuseUnknown } from '../known-options.ts';
 import { type BytesLike, text, toBytes } from '../kv/bytes.ts';
 import type { Lease } from '../lease/lease.ts';
@@ -81,7 +82,13 @@ interface Written {
   readonly revision: number;
 }
 
-class KeptRegistration extends EventEmitter<RegistrationEvents> implements Registration {
+const Emitter: new () => EventEmitter<RegistrationEvents> = emitterOf<RegistrationEvents>('a registration', {
+  lost: true,
+  retry: true,
+  restored: true,
+});
+
+class KeptRegistration extends Emitter implements Registration {
   readonly #store: Store;
   readonly #key: Uint8Array;
   readonly #value: Uint8Array;

@@ -1,4 +1,4 @@
-import { EventEmitter } from 'node:events';
+import type { EventEmitter } from 'node:events';
 import { backoffMs, isTransient, type Runtime, renewalsMaxAfter, type Timer, wantsToken } from '@quorate/client-core';
 import {
   type Event,
@@ -12,6 +12,7 @@ import {
 import { notice } from '../connection/call-events.ts';
 import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, choose, closedError, describeValue, invalidArgument } from '../errors/local-errors.ts';
+import { emitterOf } from '../known-events.ts';
 import { type KeySelector, toKeyRange } from '../kv/key-range.ts';
 import type { KvCalls } from '../kv/kv-calls.ts';
 import { BatchQueue } from './batch-queue.ts';
@@ -33,8 +34,20 @@ const progressReadMsMax = 2_000;
 /** A listener for any of these consumes the events. */
 const eventNames = ['event', 'put', 'delete', 'batch'] as const;
 
+const Emitter: new () => EventEmitter<WatcherEvents> = emitterOf<WatcherEvents>('a watcher', {
+  event: true,
+  put: true,
+  delete: true,
+  batch: true,
+  progress: true,
+  created: true,
+  interrupted: true,
+  error: true,
+  end: true,
+});
+
 /** A watch that resumes where it stopped when its stream breaks, or when a slow reader has caught up. */
-export class ResumingWatcher extends EventEmitter<WatcherEvents> implements Watcher {
+export class ResumingWatcher extends Emitter implements Watcher {
   /** One small object per watch, instead of a closure for each callback, because there may be very many watches. */
   static readonly #Listener = class implements WatchListener {
     readonly #watcher: ResumingWatcher;
