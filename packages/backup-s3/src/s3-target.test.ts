@@ -237,6 +237,34 @@ it('a private authority is trusted if the environment or the profile names it', 
   expect(await target.has('large')).toBe(true);
 });
 
+it('an unknown authority is explained with AWS_CA_BUNDLE, and not with flags of Node', async () => {
+  service.close();
+  service = await MockService.start({ tls: true });
+  const failure = () => openS3Target(`s3://bucket?endpoint=https://127.0.0.1:${service.port}`).list('').catch(String);
+  expect(await failure()).toMatch(/certificate\. If it has a private authority, set AWS_CA_BUNDLE/);
+  const dates = { notBefore: new Date(0), notAfter: new Date(Date.now() + 3_600_000) };
+  const other = join(folder, 'other.pem');
+  await writeFile(other, createCertificate({ commonName: 'other', hosts: ['other'], ...dates }).certificate);
+  vi.stubEnv('AWS_CA_BUNDLE', other);
+  expect(await failure()).toContain(`certificate. Add the certificate of its authority to ${other}`);
+});
+
+it.each([
+  ['/bucket', 404, 'NoSuchKey', true],
+  ['/bucket/', 400, 'InvalidRequest', true],
+  ['/bucket/folder', 403, 'AccessDenied', true],
+  // As a host that begins with the bucket responds.
+  ['', 404, 'NoSuchKey', true],
+  ['/gateway', 403, 'AccessDenied', false],
+])('an endpoint with the path %j that responds %i %s is blamed: %s', async (path, status, code, isBlamed) => {
+  service.quirk = (_request, response) => refuse(response, status, code);
+  const error = await openS3Target(url + path)
+    .list('')
+    .catch((each) => each);
+  expect(error).toMatchObject({ code: 'target', message: expect.stringContaining(`cannot list: ${code}`) });
+  expect(error.message.includes('take the bucket bucket out of its host and its path')).toBe(isBlamed);
+});
+
 it('NODE_TLS_REJECT_UNAUTHORIZED does not turn off the checks, nor those of the service for credentials', async () => {
   service.close();
   service = await MockService.start({ tls: true });

@@ -10,10 +10,10 @@ import {
   NotFound,
   PutObjectCommand,
   type S3Client,
-  type S3ServiceException,
 } from '@aws-sdk/client-s3';
 import { BackupError, type BackupTarget, type StoredObject } from '@quorate/backup';
 import { createS3Client } from './s3-client.ts';
+import { describe, failureText } from './s3-failure.ts';
 import { parseS3Url, type S3Location } from './s3-url.ts';
 
 /** Objects that one request can remove. */
@@ -166,10 +166,11 @@ class S3Target implements BackupTarget {
       client = await this.#client;
       return await work(client);
     } catch (cause) {
-      if (cause instanceof NoSuchKey) throw new BackupError('missing', `${this.url}: cannot ${what}`, { cause });
-      const { name, message } = describe(cause);
-      if (!client || credentialErrors.test(name)) this.#client = undefined;
-      throw new BackupError('target', `${this.url}: cannot ${what}: ${message || name}`, { cause });
+      const isListing = what === 'list';
+      if (!client || credentialErrors.test(describe(cause).name)) this.#client = undefined;
+      const code = cause instanceof NoSuchKey && !isListing ? 'missing' : 'target';
+      const reason = failureText(cause, this.#location, isListing);
+      throw new BackupError(code, `${this.url}: cannot ${what}: ${reason}`, { cause });
     }
   }
 }
@@ -193,13 +194,4 @@ async function contentOf(body: Readable): Promise<Uint8Array> {
 
 function ignoreMissing(error: Error): void {
   if (error.name !== 'NoSuchKey') throw error;
-}
-
-/** Responses without a body, such as those to HEAD, have no error that the client knows. */
-function describe(cause: unknown): { readonly name: string; readonly message: string } {
-  if (!(cause instanceof Error)) return { name: 'Error', message: String(cause) };
-  const { name, message } = cause;
-  const { httpStatusCode } = (cause as Partial<S3ServiceException>).$metadata ?? {};
-  const isKnown = message !== '' && message !== 'UnknownError';
-  return { name, message: isKnown || httpStatusCode === undefined ? message : `HTTP status ${httpStatusCode}` };
 }

@@ -88,7 +88,9 @@ async function verify(verification: Verification): Promise<number> {
     }
     if (earlier !== undefined || differences.length === 0) {
       await verifyOneBranch(catalog, { target: place.target, format: { ...place, compression: zstd } }, Date.now());
-      await storeCheck(place.target, catalog, window.to.revision, Date.now()).catch(() => {});
+      await storeCheck(place.target, catalog, window.to.revision, Date.now()).catch(({ message }: Error) =>
+        context.io.stderr.write(`The members do not learn of this check, because it cannot be recorded: ${message}\n`),
+      );
       return window.to.revision;
     }
     context.io.stderr.write(`Waiting for the next recovery point, because ${differences[0]}\n`);

@@ -1,7 +1,8 @@
 import { silentLogger } from '@quorate/ports';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { BackupError } from '../backup-error.ts';
 import { readCatalogs } from '../catalog/catalog.ts';
-import { lastCheck } from '../catalog/notes.ts';
+import { lastCheck, storeCheck } from '../catalog/notes.ts';
 import { FaultyTarget } from '../testdata/faulty-target.ts';
 import { clusterId, compressionNow, SmallCluster } from '../testdata/small-cluster.ts';
 import { BackupVerifier } from './backup-verifier.ts';
@@ -124,6 +125,42 @@ it('writer and verifier say when they work on a base backup, and no longer after
   await cluster.clock.advance(90 * second);
   expect([...copying, ...checking]).toEqual([true, true]);
   expect([writer.isCopying, verifier.isChecking, verifier.status.problem]).toEqual([false, false, 'no space']);
+});
+
+it.each([
+  ['listInPages', new BackupError('target', 'down')],
+  ['listInPages', new Error('a folder is not mounted')],
+  ['get', new BackupError('target', 'down')],
+  ['put', new BackupError('target', 'down')],
+] as const)('a target whose %s fails is a problem only if that lasts: %s', async (method, error) => {
+  const { cluster, writer } = await busyCluster();
+  await cluster.clock.advance(20 * second);
+  writer.stop();
+  const outage = vi.spyOn(cluster.target, method).mockImplementation(() => {
+    throw error;
+  });
+  const verifier = verifierOf(cluster);
+  await cluster.clock.advance(5 * minute);
+  expect(verifier.status).toMatchObject({ problem: undefined, verifiedMs: undefined });
+  await cluster.clock.advance(70 * minute);
+  expect(verifier.status.problem).toBe(error.message);
+  outage.mockRestore();
+  await cluster.clock.advance(method === 'listInPages' ? 90 * second : 21 * minute);
+  expect(verifier.status).toMatchObject({ problem: undefined, verifiedMs: expect.any(Number) });
+});
+
+it('a check that somebody else has made ends a problem within seconds', async () => {
+  const { cluster } = await busyCluster();
+  const requireSpace = () => {
+    throw new Error('no space');
+  };
+  const verifier = verifierOf(cluster, { everyMs: 24 * 60 * minute, requireSpace });
+  await cluster.clock.advance(90 * second);
+  expect(verifier.status.problem).toBe('no space');
+  for (const catalog of await readCatalogs(cluster.target, clusterId))
+    await storeCheck(cluster.target, catalog, cluster.store.revision, cluster.clock.wallMs());
+  await cluster.clock.advance(11 * second);
+  expect(verifier.status.problem).toBeUndefined();
 });
 
 it('the quietest quarter of a day is quiet', () => {

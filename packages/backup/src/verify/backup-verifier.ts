@@ -1,4 +1,4 @@
-import { Periodic } from '@quorate/ports';
+import { DiskError, Periodic } from '@quorate/ports';
 import { findOwnTimeline } from '../ancestry/own-timeline.ts';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
@@ -17,6 +17,10 @@ const patienceMsMax = 6 * hourMs;
 const retryMs = hourMs;
 /** Pause after the first failure, in which a new base backup may repair it. */
 const repairMs = 10 * 60_000;
+/** How often it asks the target while it has a problem, so that `backup verify` ends that soon. */
+const askAgainMs = 10_000;
+/** A target that fails says nothing about the backups in it. It counts as a problem only after this long. */
+const outageMsMax = hourMs;
 
 export interface VerifierStatus {
   /** When the cluster's backups were last restored and equal to it; undefined if never. */
@@ -26,7 +30,7 @@ export interface VerifierStatus {
   readonly ageMs?: number | undefined;
   /** Checks of this member that failed. */
   readonly failures: number;
-  /** Why the last one failed; undefined if it succeeded. */
+  /** Why the last one failed; undefined if it succeeded. A short outage of the target does not count. */
   readonly problem: string | undefined;
 }
 
@@ -41,6 +45,8 @@ export class BackupVerifier {
   #askedMs = Number.NEGATIVE_INFINITY;
   #notBeforeMs = 0;
   #isChecking = false;
+  /** Since when the target has kept the checks from an outcome. */
+  #outageSinceMs: number | undefined;
   #dueSinceMs: number | undefined;
   /** When the last check was made, by the monotonic clock. */
   #verifiedAtMs: number | undefined;
@@ -64,6 +70,7 @@ export class BackupVerifier {
     const { clock, everyMs } = this.#options;
     this.#polls = new Periodic(clock);
     this.#polls.every(Math.min(pollMsMax, everyMs), () => this.#poll());
+    this.#polls.every(askAgainMs, () => this.#status.problem && !this.#isChecking && this.#ask().catch(() => {}));
   }
 
   /** Ends the work. A check under way is abandoned. */
@@ -83,11 +90,12 @@ export class BackupVerifier {
       await this.#ask().catch((error) => logger.debug('the last check of the backups is not known', { error }));
     }
     if (this.#ageMs < everyMs) {
-      this.#dueSinceMs = undefined;
+      [this.#dueSinceMs, this.#outageSinceMs] = [undefined, undefined];
       return;
     }
     this.#dueSinceMs ??= nowMs;
-    const waits = !this.#quietTimes.isQuiet && nowMs - this.#dueSinceMs < patienceMsMax;
+    const isRetry = this.#status.problem !== undefined || this.#outageSinceMs !== undefined;
+    const waits = !isRetry && !this.#quietTimes.isQuiet && nowMs - this.#dueSinceMs < patienceMsMax;
     if (waits || nowMs < this.#notBeforeMs || !isResponsible()) return;
     await this.#check();
   }
@@ -111,10 +119,12 @@ export class BackupVerifier {
   }
 
   async #check(): Promise<void> {
-    const { target, clock, logger, everyMs } = this.#options;
+    const { target, clock, logger, everyMs, folder } = this.#options;
     const [startedMs, isStopped] = [clock.monotonicMs(), () => this.#polls?.isStopped === true];
+    let isListed = false;
     try {
       const own = await this.#ask();
+      isListed = true;
       if (own === undefined || own.copies.length + own.damaged.length === 0) {
         // The first base backup is still to come, or else somebody has removed them all.
         if (this.#status.verifiedMs === undefined && startedMs - (this.#dueSinceMs ?? 0) < retryMs) return;
@@ -130,9 +140,17 @@ export class BackupVerifier {
       logger.info('restored the backup and found it equal to the cluster', fields);
     } catch (error) {
       if (isStopped()) return;
-      this.#notBeforeMs =
-        clock.monotonicMs() + Math.min(this.#status.problem === undefined ? repairMs : retryMs, everyMs);
-      const problem = error instanceof Error ? error.message : String(error);
+      // A folder fails with the errors of a disk, as the member's own disk does.
+      const isOfFolder = error instanceof DiskError && !error.path.startsWith(folder);
+      const isOutage = error instanceof BackupError ? error.code === 'target' : !isListed || isOfFolder;
+      const nowMs = clock.monotonicMs();
+      this.#outageSinceMs = isOutage ? (this.#outageSinceMs ?? nowMs) : undefined;
+      // Listing again costs little, and restoring again a lot.
+      const pauseMs = isOutage && !isListed ? 0 : this.#status.problem === undefined ? repairMs : retryMs;
+      this.#notBeforeMs = nowMs + Math.min(pauseMs, everyMs);
+      const counts = nowMs - (this.#outageSinceMs ?? Number.NEGATIVE_INFINITY) >= outageMsMax;
+      const text = error instanceof Error ? error.message : String(error);
+      const problem = counts ? text : this.#status.problem;
       this.#status = { ...this.#status, failures: this.#status.failures + 1, problem };
       logger.warn('the backup could not be verified', { 'backup-to': target.url, error });
     } finally {

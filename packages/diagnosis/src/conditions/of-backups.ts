@@ -33,7 +33,7 @@ export const ofBackups = {
     evidence: 'The last verification has failed, or is overdue.',
     consequence: 'A restore may fail.',
     advice:
-      'Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. A gap may remain.',
+      'Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. A gap may remain. This ends seconds after a `backup verify` that succeeds.',
     alerts: [
       {
         name: 'QuorateBackupNotRestorable',
