@@ -318,6 +318,14 @@ describe.runIf(newest)('a shadow', () => {
     expect(existsSync(shadow.scratch)).toBe(false);
   });
 
+  it('follows a member that seldom commits, up to its last write', async () => {
+    await using cluster = await EtcdCluster.start(newest, 1, ['--backend-batch-interval=1h']);
+    await cluster.put('before');
+    await using shadow = await ShadowProcess.start(cluster.etcd);
+    for (const key of ['a', 'b', 'c']) await cluster.put(key);
+    expect(await shadow.result('SIGINT'), shadow.stderr).toMatchObject({ ...green, entries: 3 });
+  });
+
   if (isLong)
     it.each(['lost', 'other'])(
       'gives no verdict on a directory that the member has left, and wrote %s',

@@ -4,6 +4,7 @@ import { exponentialBackoffMs, readCompactMarks } from '@quorate/protocol/intern
 import { type ComparedRecords, compareRecords, type Difference, DifferenceError } from './differences.ts';
 import { type Position, type Read, readEtcd } from './etcd-files.ts';
 import { statusMsMax } from './find-member.ts';
+import { forceCommit } from './force-commit.ts';
 import { compareMembers, readMembers } from './members.ts';
 import type { Replay } from './replay.ts';
 import { sentenceOf } from './report.ts';
@@ -70,6 +71,10 @@ export class Follower {
       await this.#step(() => {});
       while (status && progress.index < status.raftAppliedIndex && performance.now() < untilMs) {
         await this.#pause(pollMs);
+        await this.#step(() => {});
+      }
+      if (status && progress.index < status.raftAppliedIndex) {
+        await forceCommit(this.#run).catch(() => {});
         await this.#step(() => {});
       }
       // Also while etcd is down, so that the next run need not count these entries as not covered.
