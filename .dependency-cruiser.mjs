@@ -107,7 +107,7 @@ const innerLayers = {
   ],
   'apps/server': [
     'config',
-    'logging|identity|auth|tracing|upstream|activity|usage',
+    'logging|listening|identity|auth|tracing|upstream|activity|usage',
     'tls|audit|backup|terminal',
     'process|discovery|repair|replacement',
     'api|metrics|profiling|start-check|sub-command',

@@ -1,7 +1,9 @@
 import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { request as plainRequest } from 'node:http';
 import { request as secureRequest } from 'node:https';
+import { createServer as createTcpServer } from 'node:net';
 import { join } from 'node:path';
 import { services } from '@quorate/protocol';
 import { describe, it, vi } from 'vitest';
@@ -191,6 +193,13 @@ it('--check-config tells beside a running member whether it could start with oth
   const file = join(member.folder, 'member.yml');
   writeFileSync(file, 'name: m1\n');
   expect(check()).toBe('0 A member can start with this configuration.\n');
+  if (process.platform === 'linux') {
+    const everywhere = `--listen-client-urls=http://0.0.0.0:${member.clientPort}`;
+    expect(check(everywhere)).toMatch(/^0 /);
+    await using other = createTcpServer().listen(member.clientPort, '127.0.0.2');
+    await once(other, 'listening');
+    expect(check(everywhere)).toMatch(/^1 addresses: .*address already in use/);
+  }
   expect(check(...secure, `--key-file=${key}`, '--client-cert-auth', `--trusted-ca-file=${ca}`)).toMatch(/^0 /);
   expect(check(...secure, `--key-file=${key}`, '--client-cert-auth')).toMatch(/^1 configuration: .*public authority/);
   expect(check(...secure, `--key-file=${authority.issue('other').key}`)).toMatch(/^1 certificates: .*does not match/);

@@ -8,10 +8,10 @@ import {
 import { assert, type Logger, RepeatedWarning } from '@quorate/ports';
 import type { Sharing } from '@quorate/sharing';
 import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
+import { byAddress, listenAddresses } from '../listening/listen-addresses.ts';
 import { readProcessFacts } from '../process/proc-file.ts';
 import type { ServerTls } from '../tls/server-tls.ts';
 import { ConnectionBudget, clientConnectionsMax } from './connection-limits.ts';
-import { listenAddresses } from './listen-addresses.ts';
 
 /** What is served at an address, and to whom. */
 export type Served = Pick<
@@ -81,10 +81,10 @@ export class ClientListeners {
    */
   async listen(urls: readonly EtcdUrl[], served: Served, all: readonly EtcdUrl[] = urls): Promise<void> {
     const { sharing, logger, reusePort = false } = this.#options;
-    for (const sameAddress of Map.groupBy(urls, ({ host, port }) => `${host}:${port}`).values()) {
+    for (const sameAddress of byAddress(urls)) {
       const tls = sameAddress.some(isSecure) ? this.#options.tls : undefined;
       assert(tls !== undefined || !sameAddress.some(isSecure), 'a URL with TLS has a certificate');
-      for (const address of await listenAddresses(sameAddress[0] as EtcdUrl, reusePort, all)) {
+      for (const address of await listenAddresses(sameAddress[0], reusePort, all)) {
         const listener = new ClientListener({
           ...served,
           sharing,

@@ -1,10 +1,10 @@
 import { clusterMember, type MemberBootstrap } from '@quorate/member';
 import type { InitialCluster, MemberSettings } from '@quorate/member/internal';
-import { authOptions } from '../auth/token-settings.ts';
 import { urlTexts } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { foundingCluster } from '../identity/member-id.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
+import { startSteps } from '../start-check/start-steps.ts';
 
 /** Time between two checkpoints of a lease, in seconds, as in etcd. */
 const leaseCheckpointSeconds = 300;
@@ -17,7 +17,7 @@ export async function memberSettings(config: ServerConfig, log: RootLogger): Pro
     clientUrls: urlTexts(config.advertiseClientUrls),
     peerUrls: urlTexts(config.initialAdvertisePeerUrls),
     initialCluster: initialClusterOf(config),
-    auth: await authOptions(config, log.named('auth/auth-options.ts')),
+    auth: await startSteps.tokens.take(config, log),
     dataDirectory: config.dataDir,
     walDirectory: config.dedicatedWalDir.replace(/(?<=.)\/+$/, ''),
     forceNewCluster: config.forceNewCluster,

@@ -13,9 +13,7 @@ import { createEtcdBackend } from '../api/etcd-backend.ts';
 import { Pipeline } from '../api/pipeline.ts';
 import { supportMethods } from '../api/support-methods.ts';
 import { usageMethod } from '../api/usage-method.ts';
-import { AuditLog } from '../audit/audit-log.ts';
 import type { ServerConfig } from '../config/server-config.ts';
-import { openLogFile } from '../logging/open-log-output.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { absentMetrics } from '../metrics/absent-metrics.ts';
 import { backupMetrics } from '../metrics/backup-metrics.ts';
@@ -41,6 +39,7 @@ import { storageMetrics } from '../metrics/storage-metrics.ts';
 import { SuspendedFeatures } from '../metrics/suspended-features.ts';
 import type { MemoryWatch } from '../process/memory-watch.ts';
 import type { StartCheck } from '../start-check/start-check.ts';
+import { startSteps } from '../start-check/start-steps.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
 import type { MemberTracing } from '../tracing/member-tracing.ts';
 import { MemberUsage } from '../usage/member-usage.ts';
@@ -70,9 +69,7 @@ export async function offerServices(
   { clock, sharing, log, tls, tracing, transport, clients, memory, startCheck }: Surroundings,
 ): Promise<() => void> {
   const quotaBytes = config.quotaBackendBytes ?? Number.POSITIVE_INFINITY;
-  const auditLog =
-    config.auditLog &&
-    new AuditLog(openLogFile(config.auditLog.path, config.auditLog.rotation), log.named('audit/audit-log.ts'));
+  const auditLog = startSteps.auditLog.take(config, log);
   const activity = new Activity(clock, (id) => member.state.lessor.keyCount(id));
   const logger = log.named('api/etcd-backend.ts');
   const identity = new CallIdentity(member, config.clientTls.clientCertAuth, logger);

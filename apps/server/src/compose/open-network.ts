@@ -14,7 +14,6 @@ import { urlTexts } from '../config/etcd-url.ts';
 import type { ConfigFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { findFounders, patientResolver } from '../discovery/find-founders.ts';
-import { verifyBootstrap } from '../identity/verify-bootstrap.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { calculatedUse, MemoryWatch } from '../process/memory-watch.ts';
 import { followMemory } from '../process/process-memory.ts';
@@ -22,11 +21,9 @@ import { databaseRequests } from '../repair/database-request.ts';
 import { answerReplaceRequest } from '../replacement/replace-request.ts';
 import { StartCheck } from '../start-check/start-check.ts';
 import { StartRehearsal } from '../start-check/start-rehearsal.ts';
-import { MemberTls } from '../tls/member-tls.ts';
-import { MemberTracing } from '../tracing/member-tracing.ts';
+import { startSteps } from '../start-check/start-steps.ts';
 import { ClientSide } from './client-side.ts';
 import { versionsOf } from './endpoints.ts';
-import { requireFreePorts } from './listen-addresses.ts';
 import { initialClusterOf } from './member-settings.ts';
 import { offerServices } from './offer-services.ts';
 import { ownGateway } from './other-members.ts';
@@ -61,9 +58,8 @@ interface Surroundings {
 export async function openNetwork(config: ServerConfig, surroundings: Surroundings): Promise<Network> {
   const { clock, disk, sharing, log, failpoints, isEmbedded, memoryDisk } = surroundings;
   const logger = log.named('compose/open-network.ts');
-  const tls = new MemberTls(config, log);
-  const tracing =
-    config.tracing && (await MemberTracing.open(config.tracing, clock, log.named('tracing/member-tracing.ts')));
+  const tls = startSteps.tls.take(config, log);
+  const tracing = await startSteps.tracing.take(config, log, clock);
   const clients = new ClientSide(config, tls.clientListener, sharing, log.named('compose/client-side.ts'), failpoints);
   const peerSide = new PeerSide(log.named('compose/peer-side.ts'), sharing, clients.admit, ownHostsOf(config));
   let state: MemberState | undefined;
@@ -82,10 +78,9 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
     await tracing?.close();
   };
   try {
-    const { listenClientUrls, listenClientHttpUrls, listenMetricsUrls, socketReusePort } = config;
-    await requireFreePorts([...listenClientUrls, ...listenClientHttpUrls, ...listenMetricsUrls], socketReusePort);
+    await startSteps.addresses.take(config);
     reportStart(config, await hasWal(disk, config.walDir), logger);
-    await peerSide.listen(config.listenPeerUrls, tls.peerListener, socketReusePort);
+    await peerSide.listen(config.listenPeerUrls, tls.peerListener, config.socketReusePort);
   } catch (error) {
     await close();
     throw error;
@@ -128,7 +123,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
     peers: remotePeers(http, self, tls.clientDialer, peerSide.tickets, patientResolver(logger)),
     async discover(signal) {
       const found = await findFounders(config, logger, signal);
-      await verifyBootstrap(found, patientResolver(logger));
+      await startSteps.founders.take(found, patientResolver(logger));
       return initialClusterOf(found);
     },
     callers: {

@@ -16,9 +16,9 @@ import { type Logger, RepeatedWarning } from '@quorate/ports';
 import { limits, type Sharing } from '@quorate/sharing';
 import { isRebound } from '../admission/browser-check.ts';
 import type { EtcdUrl } from '../config/etcd-url.ts';
+import { listenAddresses } from '../listening/listen-addresses.ts';
 import type { ServerTls } from '../tls/server-tls.ts';
 import { directBody } from './direct-body.ts';
-import { listenAddresses } from './listen-addresses.ts';
 import { PeerConnections } from './peer-connections.ts';
 
 /** Time that a peer has to send its request headers after connecting, in milliseconds. etcd allows 5 minutes. */

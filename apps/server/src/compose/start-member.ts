@@ -3,13 +3,13 @@ import { type Machine, runMember, type Services } from '@quorate/member/internal
 import { freeBytesIn, NodeClock, NodeRandom } from '@quorate/node-ports';
 import { MemberDisk } from '@quorate/node-ports/internal';
 import type { Disk, Failpoints } from '@quorate/ports';
-import { openBackupStorage } from '../backup/open-backup-storage.ts';
 import type { ConfigFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { memberMemory } from '../process/process-memory.ts';
 import type { RunningServer } from '../process/serve-until-signal.ts';
 import { MountEvidence } from '../replacement/mount-evidence.ts';
+import { startSteps } from '../start-check/start-steps.ts';
 import { memberSettings } from './member-settings.ts';
 import { openNetwork } from './open-network.ts';
 
@@ -57,8 +57,8 @@ export async function serveMember(config: ServerConfig, log: RootLogger, host: M
 async function serveOn(disk: Disk, config: ServerConfig, log: RootLogger, host: MemberHost): Promise<RunningServer> {
   const { failpoints } = host;
   const clock = new NodeClock();
-  let backupStorage: ReturnType<typeof openBackupStorage> | undefined;
   const readMemory = memberMemory(config.memoryLimitBytes, log.named('process/process-memory.ts'));
+  let backupStorage: ReturnType<typeof startSteps.backups.take> | undefined;
   const machine: Machine = {
     clock,
     random: new NodeRandom(),
@@ -72,7 +72,7 @@ async function serveOn(disk: Disk, config: ServerConfig, log: RootLogger, host: 
     freeBytes: freeBytesIn,
     openBackupStorage(settings) {
       // A folder that hangs holds one thread for each target, and a member starts again after each repair.
-      backupStorage ??= openBackupStorage(settings, config.dataDir, log);
+      backupStorage ??= startSteps.backups.take(settings, config.dataDir, log);
       return backupStorage;
     },
     openNetwork: (sharing) => openNetwork(config, { ...host, clock, disk, sharing, readMemory, log }),

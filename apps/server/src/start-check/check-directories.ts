@@ -26,9 +26,9 @@ export async function requireWritable(directory: string): Promise<void> {
 }
 
 /** Rejects unless the directory has files with this ending, and they can be opened for writing. */
-export async function requireFiles(directory: string, ending: string): Promise<void> {
+export async function requireFiles(directory: string, ending: string, mayBeNone = false): Promise<void> {
   const names = (await readdir(directory)).filter((name) => name.endsWith(ending)).sort();
-  if (names.length === 0) throw new Error(`there is no ${ending} file in ${directory}`);
+  if (names.length === 0 && !mayBeNone) throw new Error(`there is no ${ending} file in ${directory}`);
   for (const name of names.slice(-segmentsMax)) await mayOpen(join(directory, name), 'r+');
 }
 

@@ -4,6 +4,7 @@ import { type HttpPeerTransport, PeerClient, type PeerError, PeerHttp } from '@q
 import { hexId } from '@quorate/protocol';
 import { unauthorized } from '../admission/member-proof.ts';
 import type { StartProblem } from './start-check.ts';
+import { withoutPauses } from './without-pauses.ts';
 
 /** Time for a connection, its handshake and one request, in milliseconds. */
 const responseMsMax = 4_000;
@@ -23,7 +24,7 @@ export async function checkPeers(
   { tls, localAddress }: Dialing,
 ): Promise<StartProblem[]> {
   const http = new PeerHttp({
-    clock: transport.clock,
+    clock: withoutPauses(transport.clock),
     lookup: lookUpHost,
     localAddress,
     ...(tls && { tls: () => tls }),

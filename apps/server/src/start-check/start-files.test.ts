@@ -39,6 +39,18 @@ it('leaves one call in a file system that hangs, and goes on when it responds', 
   await vi.waitFor(() => files.at(other, work), { interval: 1 });
 });
 
+it('does not blame the file system for a pause of the process', async () => {
+  const clock = new VirtualClock();
+  // The timer that is set when the process stops for a minute is the only one to fire in that time.
+  const setTimer = clock.setTimer.bind(clock);
+  vi.spyOn(clock, 'setTimer').mockImplementationOnce((_, callback) => setTimer(60_000, callback));
+  const { promise, resolve } = Promise.withResolvers<string>();
+  const outcome = new StartFiles(clock).at(folder, () => promise).catch(String);
+  await clock.advance(60_000);
+  resolve('read');
+  expect(await outcome).toBe('read');
+});
+
 it('leaves nothing in a directory that it has tried, and names one that fails', async () => {
   const before = readdirSync(folder);
   await requireWritable(folder);

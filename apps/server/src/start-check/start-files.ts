@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '@quorate/ports';
 import type { ReadFile } from '../config/read-config.ts';
 import { inTurn, noteDevice } from '../tls/file-system-turns.ts';
+import { withoutPauses } from './without-pauses.ts';
 
 /** A file system that has not responded within so many milliseconds hangs. */
 const responseMsMax = 3_000;
@@ -20,7 +21,7 @@ export class StartFiles {
   readonly #parsed = new Map<string, { readonly input: unknown; readonly result: Promise<unknown> }>();
 
   constructor(clock: Clock) {
-    this.#clock = clock;
+    this.#clock = withoutPauses(clock);
   }
 
   /** Runs `work` in the turn of the path's file system. Rejects if that hangs, and adds no work to it then. */

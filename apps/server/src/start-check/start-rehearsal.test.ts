@@ -1,13 +1,32 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { createCertificate } from '@quorate/certificates';
+import { freePort } from '@quorate/real-etcd';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it, onTestFinished } from 'vitest';
 import { readConfig } from '../config/read-config.ts';
-import { type RunningMember, StartRehearsal } from './start-rehearsal.ts';
+import type { RunningMember } from './rehearsal.ts';
+import { StartRehearsal } from './start-rehearsal.ts';
 
-const plan = (...words: string[]) => readConfig({ words, environment: {}, readFile: () => '', versionText: () => '' });
+/** The check binds ports, so those in this file stand for free ones. */
+const ports = new Map<string, number>();
+for (const port of ['2379', '2380', '2381', '2389', '2390', '2397']) ports.set(port, await freePort());
+const onFreePorts = (text: string) => text.replaceAll(/(?<=:)\d+/g, (port) => `${ports.get(port) ?? port}`);
+
+const usual = [
+  ...['listen', 'advertise'].map((use) => `--${use}-client-urls=http://localhost:2379`),
+  ...['listen', 'initial-advertise'].map((use) => `--${use}-peer-urls=http://localhost:2380`),
+];
+const plan = (...words: string[]) =>
+  readConfig({
+    words: [...usual, ...words].map(onFreePorts),
+    environment: {},
+    readFile: () => '',
+    versionText: () => '',
+  });
 
 /**
  * The checks that fail for a member that runs with `flags`, and whose file now has the settings `edited`. It started
@@ -34,7 +53,9 @@ async function failing(given: {
       clientListener: { identity: () => ({ cert: given.first }) } as never,
     },
     transport: transport as unknown as RunningMember['transport'],
-    membership: { get: () => ({ id: 1n, name: 'm1', peerUrls: [peerUrl], clientUrls: [], isLearner: false }) },
+    membership: {
+      get: () => ({ id: 1n, name: 'm1', peerUrls: [onFreePorts(peerUrl)], clientUrls: [], isLearner: false }),
+    },
     localAddressOf: () => undefined,
   });
   return (await rehearsal.run()).map(({ check }) => check);
@@ -79,6 +100,33 @@ it.each([
 ])('%s in the file gives the problems %j', async (flag, problems) => {
   expect(await failing({ edited: ['--advertise-client-urls=http://localhost:2379', flag] })).toEqual(problems);
 });
+
+it('nor one whose unix socket has lost its folder', async () => {
+  const folder = mkdtempSync(`${tmpdir()}/quorate-rehearsal-`);
+  const flags = [`--listen-metrics-urls=unix://${folder}/socket`];
+  expect(await failing({ flags })).toEqual([]);
+  rmSync(folder, { recursive: true });
+  expect(await failing({ flags })).toEqual(['addresses']);
+});
+
+it.runIf(process.platform === 'linux')(
+  'nor one that would listen on all addresses, if another program has its port on one',
+  async () => {
+    const hold = async (host: string) => {
+      const server = createServer().listen(ports.get('2381'), host);
+      onTestFinished(() => void server.close());
+      await once(server, 'listening');
+    };
+    const flags = ['--listen-metrics-urls=http://127.0.0.1:2381'];
+    const failingAt = (host: string) => failing({ flags, edited: [`--listen-metrics-urls=http://${host}:2381`] });
+    await hold('127.0.0.1');
+    expect([await failingAt('0.0.0.0'), await failingAt('127.0.0.2')]).toEqual([[], []]);
+    await hold('127.0.0.2');
+    for (const host of ['0.0.0.0', '[::]', '127.0.0.2']) expect(await failingAt(host), host).toEqual(['addresses']);
+    expect(await failingAt('127.0.0.3')).toEqual([]);
+    expect(await failing({ edited: ['--listen-metrics-urls=http://localhost:2381'] })).toEqual(['addresses']);
+  },
+);
 
 it('nor one whose new certificate its clients would refuse', async () => {
   const folder = mkdtempSync(`${tmpdir()}/quorate-rehearsal-`);

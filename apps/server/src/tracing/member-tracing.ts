@@ -68,7 +68,8 @@ export class MemberTracing {
 }
 
 /** OpenTelemetry is larger than the server, so it is in a separate package that only users of tracing need. */
-async function loadTracing(): Promise<typeof import('@quorate/tracing')> {
+/** Rejects if the optional package is not installed. */
+export async function loadTracing(): Promise<typeof import('@quorate/tracing')> {
   try {
     return await import('@quorate/tracing');
   } catch (cause) {

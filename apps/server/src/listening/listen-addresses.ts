@@ -1,9 +1,9 @@
-import { once } from 'node:events';
 import { lstat, rm } from 'node:fs/promises';
 import { connect, createServer, isIPv6 } from 'node:net';
 import { addressesOf } from '@quorate/discovery/internal';
-import { type ListenAddress, listenTcp } from '@quorate/grpc-server';
+import type { ListenAddress } from '@quorate/grpc-server';
 import type { EtcdUrl } from '../config/etcd-url.ts';
+import type { ServerConfig } from '../config/server-config.ts';
 
 /**
  * Returns the addresses of a listen URL, ready to be bound. Removes a unix socket left behind by a killed process.
@@ -15,10 +15,13 @@ export async function listenAddresses(
   reusePort: boolean,
   others: readonly EtcdUrl[] = [],
 ): Promise<ListenAddress[]> {
-  if (url.scheme === 'unix' || url.scheme === 'unixs') {
-    await removeAbandonedSocket(url.host);
-    return [{ path: url.host }];
-  }
+  const addresses = await addressesFor(url, reusePort, others);
+  for (const address of addresses) if ('path' in address) await removeAbandonedSocket(address.path);
+  return addresses;
+}
+
+async function addressesFor(url: EtcdUrl, reusePort: boolean, others: readonly EtcdUrl[]): Promise<ListenAddress[]> {
+  if (url.scheme === 'unix' || url.scheme === 'unixs') return [{ path: url.host }];
   if (url.host !== 'localhost') {
     const ipv4Only = url.host === '0.0.0.0' && others.some(({ host, port }) => isIPv6(host) && port === url.port);
     return [{ host: url.host, port: url.port, reusePort, ipv4Only }];
@@ -47,21 +50,21 @@ function isOwnAddress(host: string): Promise<boolean> {
   });
 }
 
-/**
- * Rejects if one of the URLs is in use. Call it before anything is written: a start that fails because of its ports
- * must not leave a cluster behind that the next start would use.
- */
-export async function requireFreePorts(urls: readonly EtcdUrl[], reusePort: boolean): Promise<void> {
-  const addresses = await Promise.all(urls.map((url) => listenAddresses(url, reusePort, urls)));
-  const tcp = new Map(
-    addresses.flat().flatMap((address) => ('port' in address ? [[`${address.host}:${address.port}`, address]] : [])),
-  );
-  for (const address of tcp.values()) {
-    const server = createServer((socket) => socket.destroy());
-    await listenTcp(server, address);
-    server.close();
-    await once(server, 'close');
-  }
+/** Every address that a member listens on, those for clients first. Unlike `listenAddresses`, it removes nothing. */
+export async function listenersOf(config: ServerConfig): Promise<{ address: ListenAddress; isForPeers: boolean }[]> {
+  const { listenClientUrls, listenClientHttpUrls, listenMetricsUrls, listenPeerUrls, socketReusePort } = config;
+  const ofClients = [listenClientUrls, listenClientHttpUrls, listenMetricsUrls];
+  const of = async (url: EtcdUrl, isForPeers: boolean) => {
+    const addresses = await addressesFor(url, socketReusePort, isForPeers ? listenPeerUrls : ofClients.flat());
+    return addresses.map((address) => ({ address, isForPeers }));
+  };
+  const clients = ofClients.flatMap((urls) => byAddress(urls).map(([first]) => of(first, false)));
+  return (await Promise.all([...clients, ...listenPeerUrls.map((url) => of(url, true))])).flat();
+}
+
+/** Groups the URLs of one flag for clients. With `http://H:P,https://H:P`, one listener accepts both. */
+export function byAddress(urls: readonly EtcdUrl[]): [EtcdUrl, ...EtcdUrl[]][] {
+  return [...Map.groupBy(urls, ({ host, port }) => `${host}:${port}`).values()] as [EtcdUrl, ...EtcdUrl[]][];
 }
 
 async function removeAbandonedSocket(path: string): Promise<void> {
@@ -69,7 +72,8 @@ async function removeAbandonedSocket(path: string): Promise<void> {
   if (file?.isSocket() && !(await isAnswered(path))) await rm(path, { force: true });
 }
 
-function isAnswered(path: string): Promise<boolean> {
+/** Whether a process may be listening on this unix socket. */
+export function isAnswered(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(path);
     socket.once('connect', () => resolve(true));
