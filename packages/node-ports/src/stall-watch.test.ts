@@ -55,3 +55,20 @@ it('slow reads are told from a process that did not run', () => {
     { cause: 'not-scheduled', cpuMs: 50 },
   ]);
 });
+
+it('a synchronous call of an embedding program is told from a wait for a processor, and from a pause', () => {
+  let [queuedMs, idleMs] = [0, 0];
+  vi.spyOn(performance, 'nodeTiming', 'get').mockImplementation(() => ({ idleTime: idleMs }) as never);
+  const stopHost = watchStalls({ ticked() {}, stalled() {}, queuedMs: () => queuedMs });
+  tick();
+  for (const [queued, idle] of [
+    [0, 0],
+    [1_800, 0],
+    [0, 2_000],
+  ] as const) {
+    [nowMs, queuedMs, idleMs] = [nowMs + 2_000, queuedMs + queued, idleMs + idle];
+    tick();
+  }
+  stopHost();
+  expect(stalls.map(({ cause }) => cause)).toEqual(['host', 'not-scheduled', 'not-scheduled']);
+});

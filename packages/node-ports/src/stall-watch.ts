@@ -3,8 +3,11 @@ export interface Stall {
   /** Its start on the monotonic clock, and its length. Both may include up to 100 ms of ordinary work before it. */
   readonly startedMs: number;
   readonly tookMs: number;
-  /** `not-scheduled`: the thread neither ran nor was in a blocking call, so the system had stopped or starved it. */
-  readonly cause: 'computing' | 'disk' | 'not-scheduled';
+  /**
+   * `not-scheduled`: the thread neither ran nor was in a blocking call, so the system had stopped or starved it.
+   * `host`: it slept in the middle of a turn, in a synchronous call of the program that embeds the member.
+   */
+  readonly cause: 'computing' | 'disk' | 'host' | 'not-scheduled';
   readonly cpuMs: number;
   /** The blocking calls in it: their number, their total time, and the file of the slowest. */
   readonly blocking: { readonly calls: number; readonly ms: number; readonly path: string };
@@ -20,6 +23,11 @@ export interface StallListener {
   /** Called ten times a second with how late that is, in milliseconds. */
   ticked(lateMs: number): void;
   stalled(stall: Stall): void;
+  /**
+   * Only in a program with blocking calls that are not counted here: how long the thread has waited for a processor
+   * in all, in milliseconds. It tells those calls from a machine that is overloaded.
+   */
+  readonly queuedMs?: (() => number) | undefined;
 }
 
 /** Each tick wakes the process, so they are no more frequent than heartbeats. */
@@ -41,7 +49,7 @@ const listeners = new Set<StallListener>();
 const tickOfWork = new Map<string, number>();
 let timer: NodeJS.Timeout | undefined;
 let ticks = 0;
-let before = { atMs: 0, cpuMs: 0, idleMs: 0 };
+let before = { atMs: 0, cpuMs: 0, idleMs: 0, queuedMs: Number.NaN };
 let blocking = { calls: 0, ms: 0, path: '' };
 let stack: string | undefined;
 let stackAtMs = 0;
@@ -97,7 +105,8 @@ export function noteTime(nowMs: number): void {
 function measure(): typeof before {
   // Releases of Node before 22.19 only count all threads together.
   const { user, system } = process.threadCpuUsage?.() ?? process.cpuUsage();
-  return { atMs: performance.now(), cpuMs: (user + system) / 1_000, idleMs: performance.nodeTiming.idleTime };
+  const queuedMs = [...listeners].find((each) => each.queuedMs)?.queuedMs?.() ?? Number.NaN;
+  return { atMs: performance.now(), cpuMs: (user + system) / 1_000, idleMs: performance.nodeTiming.idleTime, queuedMs };
 }
 
 function beginPeriod(now: typeof before): void {
@@ -121,14 +130,17 @@ function tick(): void {
 }
 
 function stallUntil(now: typeof before, lateMs: number): Stall {
-  const tookMs = Math.max(lateMs, now.atMs - before.atMs - (now.idleMs - before.idleMs));
+  const turnsMs = now.atMs - before.atMs - (now.idleMs - before.idleMs);
+  const tookMs = Math.max(lateMs, turnsMs);
   const cpuMs = now.cpuMs - before.cpuMs;
   const isOwn = Math.max(cpuMs, blocking.ms) >= Math.min(tookMs / 2, ownMsMin) || cpuMs + blocking.ms >= 0.8 * tookMs;
+  const sleptMs = turnsMs - cpuMs - blocking.ms - (now.queuedMs - before.queuedMs);
+  const other = sleptMs >= Math.min(tookMs / 2, ownMsMin) ? 'host' : 'not-scheduled';
   const names = [...String(stack).matchAll(/^\s+at (?:async )?(\S+) /gm)].map(([, name = '']) => name);
   return {
     startedMs: now.atMs - tookMs,
     tookMs,
-    cause: !isOwn ? 'not-scheduled' : cpuMs >= blocking.ms ? 'computing' : 'disk',
+    cause: !isOwn ? other : cpuMs >= blocking.ms ? 'computing' : 'disk',
     cpuMs,
     blocking,
     stack: names.slice(1).filter((name) => name !== 'noteBlocked'),

@@ -57,6 +57,7 @@ interface Surroundings {
   readonly clients: ClientSide;
   readonly memory: MemoryWatch;
   readonly startCheck: StartCheck;
+  readonly isEmbedded: boolean | undefined;
 }
 
 /**
@@ -66,7 +67,7 @@ interface Surroundings {
 export async function offerServices(
   config: ServerConfig,
   { member, defragmenter, backups }: Services,
-  { clock, sharing, log, tls, tracing, transport, clients, memory, startCheck }: Surroundings,
+  { clock, sharing, log, tls, tracing, transport, clients, memory, startCheck, isEmbedded }: Surroundings,
 ): Promise<() => void> {
   const quotaBytes = config.quotaBackendBytes ?? Number.POSITIVE_INFINITY;
   const auditLog = startSteps.auditLog.take(config, log);
@@ -86,7 +87,7 @@ export async function offerServices(
     ...(backups ? backupMethods(api, backups) : []),
   ]);
   const health = new HealthCounts();
-  const runtime = runtimeMetrics(log);
+  const runtime = runtimeMetrics(log, isEmbedded);
   const forecast = new SpaceForecast(clock, {
     quota: () => quotaBytes - member.state.sizeInUseBytes,
     memory: () => memory.leftBytes,
@@ -100,7 +101,7 @@ export async function offerServices(
     failover: () => member.leadership.failoversSeen,
     'backup-restart': () => backups?.status.restarts ?? 0,
     'backup-eviction': () => backups?.status.evictions ?? 0,
-    stall: () => runtime.harmfulStalls.computing + runtime.harmfulStalls.disk,
+    stall: () => runtime.harmfulStalls.computing + runtime.harmfulStalls.disk + runtime.harmfulStalls.host,
     pause: () => runtime.harmfulStalls['not-scheduled'],
   });
   const suspended = new SuspendedFeatures(member, clock, log.named('metrics/suspended-features.ts'));

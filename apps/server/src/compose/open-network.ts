@@ -151,7 +151,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
         membership: state.membership,
       });
       const startCheck = new StartCheck(() => rehearsal.run(), clock, log.named('start-check/start-check.ts'));
-      const parts = { clock, sharing, log, tls, tracing, transport, clients, memory, startCheck };
+      const parts = { clock, sharing, log, tls, tracing, transport, clients, memory, startCheck, isEmbedded };
       closeServices = await offerServices(config, services, parts);
     },
     servePeers(member, backups) {

@@ -2,6 +2,7 @@ import { createHistogram } from 'node:perf_hooks';
 import { formatGoDuration } from '@quorate/go-duration';
 import { type Stall, watchStalls } from '@quorate/node-ports/internal';
 import type { Logger } from '@quorate/ports';
+import { threadQueuedMs } from '../process/proc-file.ts';
 import { counters, gauge, gauges, type MetricFamily } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 
@@ -18,10 +19,13 @@ export class EventLoopMetrics implements MetricGroup {
   readonly families: readonly MetricFamily[];
   readonly stop: () => void;
   /** Stalls of a second or more since the start. */
-  readonly harmful: Causes = { computing: 0, disk: 0, 'not-scheduled': 0 };
+  readonly harmful: Causes = { computing: 0, disk: 0, host: 0, 'not-scheduled': 0 };
 
-  /** @param collectingMsSince how long garbage was collected since a time of the monotonic clock */
-  constructor(logger: Logger, collectingMsSince: (sinceMs: number) => number) {
+  /**
+   * @param collectingMsSince how long garbage was collected since a time of the monotonic clock
+   * @param isEmbedded whether another program shares the thread
+   */
+  constructor(logger: Logger, collectingMsSince: (sinceMs: number) => number, isEmbedded = false) {
     const delayMicros = createHistogram();
     const [counts, seconds] = [{ ...this.harmful }, { ...this.harmful }];
     let line = { endedMs: 0, tookMs: 0 };
@@ -33,6 +37,7 @@ export class EventLoopMetrics implements MetricGroup {
       line = { endedMs: performance.now(), tookMs: performance.now() - startedMs };
     };
     this.stop = watchStalls({
+      queuedMs: isEmbedded ? threadQueuedMs : undefined,
       ticked: (lateMs) => delayMicros.record(Math.max(1, Math.round(lateMs * 1_000))),
       stalled: (stall) => {
         counts[stall.cause]++;
@@ -76,7 +81,13 @@ function logStall(logger: Logger, stall: Stall, collectingMs: number): void {
     logger[level]('the process was not scheduled', { ...times, ...ran });
     return;
   }
-  logger[level]('a turn of the event loop took too long', {
+  const message = 'a turn of the event loop took too long';
+  if (cause === 'host') {
+    // The stack is that of the member's next work.
+    logger[level](message, { ...times, cause: 'a synchronous call of the embedding program, such as execSync' });
+    return;
+  }
+  logger[level](message, {
     ...times,
     cause: cause === 'computing' && collectingMs > cpuMs / 2 ? 'garbage collection' : cause,
     'gc-time': duration(collectingMs),

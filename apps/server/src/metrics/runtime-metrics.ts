@@ -24,9 +24,13 @@ export interface RuntimeMetrics {
  * that Node and V8 have. Metrics without a counterpart (numbers of objects, spans, stacks) are zero. Node's own metrics
  * are named `quorate_*`.
  */
-export function runtimeMetrics(log: RootLogger): RuntimeMetrics {
+export function runtimeMetrics(log: RootLogger, isEmbedded = false): RuntimeMetrics {
   const collections = new Collections();
-  const loop = new EventLoopMetrics(log.named('metrics/event-loop-metrics.ts'), (ms) => collections.msSince(ms));
+  const loop = new EventLoopMetrics(
+    log.named('metrics/event-loop-metrics.ts'),
+    (ms) => collections.msSince(ms),
+    isEmbedded,
+  );
   return {
     groups: [collections.group, heapMetrics(), processMetrics(), loop],
     harmfulStalls: loop.harmful,

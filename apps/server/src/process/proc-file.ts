@@ -61,6 +61,11 @@ export function readReservedBytes(): MappedBytes {
   return { addresses: unused('VmSize'), data: unused('VmData') };
 }
 
+/** How long this thread has waited for a processor since its start, in milliseconds; 0 if that is not known. */
+export function threadQueuedMs(): number {
+  return Number(read('/proc/thread-self/schedstat').split(' ')[1] ?? 0) / 1e6;
+}
+
 /** Reads /proc, which takes about 100 µs. */
 export function readProcessFacts(): ProcessFacts {
   const status = read('/proc/self/status');
