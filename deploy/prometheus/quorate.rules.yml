@@ -233,7 +233,7 @@ groups:
         labels: { severity: warning, condition: thread-stalled }
         annotations:
           summary: "The thread of {{ $labels.instance }} was blocked for a second or more"
-          description: "It serves nobody meanwhile, which can cost an election or leases. Search its log for `event loop took too long`, which says what ran. If the cause is the disk, use a faster one. Otherwise report that line as a bug. `quoratectl doctor` has the details."
+          description: "It serves nobody meanwhile, which can cost an election or leases. Search its log for `event loop took too long`, which says what ran. If the cause is the disk, use a faster one. If it is a program that embeds the member, make its calls asynchronous. Otherwise report that line as a bug. `quoratectl doctor` has the details."
 
       - alert: QuorateNotScheduled
         expr: 'quorate_recent_events{event="pause"} >= 3'
@@ -346,7 +346,7 @@ groups:
         labels: { severity: critical, condition: backup-unverified }
         annotations:
           summary: "{{ $labels.instance }} could not restore the newest backup, or it differs from the cluster"
-          description: "A restore may fail. Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. A gap may remain. `quoratectl doctor` has the details."
+          description: "A restore may fail. Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. A gap may remain. This ends seconds after a `backup verify` that succeeds. `quoratectl doctor` has the details."
 
       - alert: QuorateBackupUnverified
         expr: "min by (job, namespace) (quorate_backup_unverified_seconds) > 3 * max by (job, namespace) (quorate_backup_verify_interval_seconds)"
@@ -354,7 +354,7 @@ groups:
         labels: { severity: warning, condition: backup-unverified }
         annotations:
           summary: "No backup of {{ $labels.job }} has been restored and compared for {{ $value | humanizeDuration }}"
-          description: "A restore may fail. Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. A gap may remain. `quoratectl doctor` has the details."
+          description: "A restore may fail. Run `quoratectl backup verify`, which marks what is damaged, and then `quoratectl backup base`. A gap may remain. This ends seconds after a `backup verify` that succeeds. `quoratectl doctor` has the details."
 
       - alert: QuorateBackupRivals
         expr: "quorate_backup_rival_timelines > 0"

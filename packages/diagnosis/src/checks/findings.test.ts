@@ -357,7 +357,20 @@ it('warns of members that do not share a backup target', () => {
 it('says when a limit will be reached, unless that is far away', () => {
   const metrics =
     'quorate_space_remaining_seconds{resource="disk"} 10800\nquorate_space_remaining_seconds{resource="quota"} 9e6\n';
-  expect(shown(three({}, { metrics }))).toEqual(like(/^note: At the current growth, .* fills its disk in 3 h/));
+  expect(shown(three({}, { metrics }))).toEqual(like(/^warning: At the current growth, .* fills its disk in 3 h/));
+});
+
+it.each([
+  ['disk', 5_400, 120, 'warning'],
+  ['disk', 200_000, 9_000, 'note'],
+  ['quota', 5_400, 9_000, 'warning'],
+  ['memory', 5_400, 9_000, 'warning'],
+  ['memory', 5_400, 120, 'note'],
+])('a %s that lasts %i s, %i s after the start, is a %s', (resource, left, up, level) => {
+  const metrics = `quorate_space_remaining_seconds{resource="${resource}"} ${left}\nprocess_start_time_seconds ${-up}\n`;
+  expect(textsOf([member(1), member(2), { ...member(3), metrics }])).toEqual([
+    expect.stringContaining(`${level}: At the current growth`),
+  ]);
 });
 
 it('a second voter that never started cannot be removed, and a fourth can', () => {

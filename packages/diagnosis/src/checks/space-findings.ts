@@ -24,6 +24,9 @@ const recentSecondsMax = 600;
 /** Growth is reported from this many seconds before a limit on. */
 const forecastSecondsMax = 14 * 86_400;
 
+/** For so many seconds after a start, caches fill, and the member may not have seen a compaction free anything. */
+const settlingSeconds = 1_800;
+
 const outcomes = { quota: 'reaches its quota', memory: 'reaches its memory limit', disk: 'fills its disk' };
 
 /** Whether space is short. The members have the same keys, so there is one finding for all of them. */
@@ -36,7 +39,10 @@ export function spaceFindings(view: ClusterView): Finding[] {
   ];
 }
 
-/** One note for each resource, about the member that will use it up first. The growth may well end before. */
+/**
+ * One finding for each resource, about the member that will use it up first. It is a note if that is far off, or if the
+ * growth may be that of a member's first minutes.
+ */
 function growthFindings(view: ClusterView): Finding[] {
   const name = 'quorate_space_remaining_seconds';
   const forecasts = view.members
@@ -49,7 +55,10 @@ function growthFindings(view: ClusterView): Finding[] {
     const first = forecasts.find(({ labels }) => labels.resource === resource);
     if (first === undefined) return [];
     const text = `At the current growth, ${nameOf(first.member)} ${outcome} in ${formatDuration(first.value)}.`;
-    return [found('note', 'space-running-out', text, quoratectl(view, 'usage'))];
+    const upSeconds = view.timeMs / 1000 - (metricOf(first.member, 'process_start_time_seconds') ?? Number.NaN);
+    const isSettling = resource !== 'disk' && upSeconds < settlingSeconds;
+    const level = first.value < thresholds.spaceLeftSeconds && !isSettling ? 'warning' : 'note';
+    return [found(level, 'space-running-out', text, quoratectl(view, 'usage'))];
   });
 }
 

@@ -234,5 +234,9 @@ it('the answer for all members names the reasons', async () => {
   expect(await textFor({}, {}, etcd)).toMatch(
     /^Any one member .* Whether m3 would start again could be checked only from outside/,
   );
+  expect(await textFor({}, {}, down, {}, down)).toBe(
+    'No running member can be stopped without an outage: m3 is not responding; m5 is not responding.',
+  );
+  expect(await textFor({}, {}, down, { isLearner: true })).toBe('Only m4 can be stopped now: m3 is not responding.');
   expect(await textFor({})).toBe('No member can be stopped without an outage: writes need the only voter.');
 });

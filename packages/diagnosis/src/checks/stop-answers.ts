@@ -99,7 +99,7 @@ export function stopAnswersOf(view: ClusterView): { readonly answers: readonly S
   });
   const stuck = answers.flatMap(({ member, canReturn }) => (canReturn === false ? [member] : []));
   const reasons = [reasonsWithout(), stuck.length > 0 ? `${namesOf(stuck)} might not return after a restart` : ''];
-  const summary = summaryOf(answers, reasons.filter((reason) => reason !== '').join('; '));
+  const summary = summaryOf(answers, view, reasons.filter((reason) => reason !== '').join('; '));
   const unchecked = answers.flatMap(({ member, canStop }) =>
     canStop && member.start?.basis === 'outside' ? [member] : [],
   );
@@ -183,15 +183,19 @@ function hasGroup(members: readonly MemberView[], size: number, apart: readonly 
   );
 }
 
-function summaryOf(answers: readonly StopAnswer[], reasons: string): string {
-  const names = answers.flatMap(({ member, canStop }) => (canStop ? [nameOf(member)] : []));
-  if (names.length === answers.length) return 'Any one member can be stopped now.';
+/** Names only members that may be running: that the others can be stopped is true, but reads like an offer. */
+function summaryOf(answers: readonly StopAnswer[], view: ClusterView, reasons: string): string {
+  const mayRun = (member: MemberView) =>
+    member.status || member.isRefusing || member.apart || isInCluster(member, view);
+  const stoppable = answers.flatMap(({ member, canStop }) => (canStop ? [member] : []));
+  if (stoppable.length === answers.length) return 'Any one member can be stopped now.';
+  const names = stoppable.filter(mayRun).map(nameOf);
   if (names.length > 0) {
     return `Only ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names)} can be stopped now: ${reasons}.`;
   }
   return answers.some(({ canStop }) => canStop === undefined)
     ? `It is not known which member can be stopped: ${reasons}.`
-    : `No member can be stopped without an outage: ${reasons}.`;
+    : `No ${stoppable.length > 0 ? 'running ' : ''}member can be stopped without an outage: ${reasons}.`;
 }
 
 /** What makes it impossible to count a quorum. */

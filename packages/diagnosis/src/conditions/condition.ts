@@ -37,6 +37,8 @@ export const thresholds = {
   /** A member keeps up to a third of its files for itself, and refuses clients before. */
   openFilesShare: 0.6,
   quotaShare: 0.8,
+  /** At the current growth. */
+  spaceLeftSeconds: 86_400,
   /** Room for a few segments of the log. */
   freeBytes: 256 * 1024 * 1024,
   /** Tools that renew certificates usually do so 30 days before their end. */

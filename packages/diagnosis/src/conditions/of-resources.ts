@@ -83,7 +83,7 @@ export const ofResources = {
     alerts: [
       {
         name: 'QuorateSpaceRunningOut',
-        expr: 'quorate_space_remaining_seconds < 86400',
+        expr: `quorate_space_remaining_seconds < ${thresholds.spaceLeftSeconds}`,
         for: '1h',
         severity: 'warning',
         summary: `The {{ $labels.resource }} of ${instance} will be used up in {{ $value | humanizeDuration }}`,
@@ -182,7 +182,7 @@ export const ofResources = {
     evidence: `One piece of work held a member's thread for a second, within the last ${recentEventMinutes.stall} minutes.`,
     consequence: 'It serves nobody meanwhile, which can cost an election or leases.',
     advice:
-      'Search its log for `event loop took too long`, which says what ran. If the cause is the disk, use a faster one. Otherwise report that line as a bug.',
+      'Search its log for `event loop took too long`, which says what ran. If the cause is the disk, use a faster one. If it is a program that embeds the member, make its calls asynchronous. Otherwise report that line as a bug.',
     alerts: [
       {
         name: 'QuorateThreadStalled',
