@@ -36,6 +36,8 @@ export class HubStream implements WatchSource, WatcherStream, Keeper {
   readonly #stalled = new Set<Watcher>();
   /** The first events that some of them have missed, in the order in which they get them. */
   readonly #kept = new Map<Watcher, Offer>();
+  /** Those that are next. A new iterator would pass the places of all that were deleted, each time. */
+  #nextKept: MapIterator<[Watcher, Offer]> | undefined;
   readonly #context: DeliveryContext;
   /** Whether the sink accepts no events until `resume`. */
   #isSinkFull = false;
@@ -115,13 +117,15 @@ export class HubStream implements WatchSource, WatcherStream, Keeper {
   /** Hands the sink the next events that were kept. Returns undefined if it takes no more, or none are left. */
   handNext(): Delivery | undefined {
     if (this.#isSinkFull) return undefined;
-    for (const [watcher, offer] of this.#kept) {
+    this.#nextKept ??= this.#kept.entries();
+    for (const [watcher, offer] of this.#nextKept) {
       const isReadable = offer.delivery.tail?.held.isReadable !== false;
       if (isReadable) this.#hand(watcher, offer);
       this.#release(watcher);
       mark('a stream gets events that were kept for it');
       if (isReadable) return offer.delivery;
     }
+    this.#nextKept = undefined;
     this.#catchUpStalled();
     return undefined;
   }
@@ -173,6 +177,7 @@ export class HubStream implements WatchSource, WatcherStream, Keeper {
     const delivery = this.#kept.get(watcher)?.delivery;
     if (delivery === undefined) return;
     this.#kept.delete(watcher);
+    if (this.#kept.size === 0) this.#nextKept = undefined;
     this.#context.waiting.release(this, delivery.parts, this.#kept.size > 0);
     delivery.tail?.held.release();
   }

@@ -92,3 +92,17 @@ it('10,000 watchers that start in the past are caught up over several turns', as
   expect(reads).toBeLessThan(5);
   expect(hub.counts.slowWatchers).toBe(0);
 });
+
+it('one stream takes the events that were kept for 10,000 watchers, a few at a time', async () => {
+  const { store, clock, hub } = await openHub();
+  const stream = new Counter(hub);
+  for (let i = 0; i < watcherCount; i++) stream.watch(i, 'key');
+  stream.batchesMax = 1;
+  store.put(put('key'));
+  await clock.runTurns();
+  for (let round = 0; round < 21; round++) {
+    stream.resume(500);
+    await clock.runTurns();
+  }
+  expect([stream.count, hub.counts.slowWatchers]).toEqual([watcherCount, 0]);
+});
