@@ -122,7 +122,8 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
   }
 
   onWritable(): void {
-    this.#release();
+    // A streamed message would overtake those that are being compressed. The last of them calls this again.
+    if ((this.#compressed?.pendingBytes ?? 0) === 0) this.#release();
   }
 
   /** The usual case: the whole request is in one frame, which also ends the stream. */
@@ -260,7 +261,7 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
     // Like grpc-go, compress the answer if the client compressed its request.
     this.#compressed ??= new CompressedOutput(
       (framed) => {
-        if (this.#send(framed)) this.#release();
+        if (this.#send(framed)) this.onWritable();
       },
       (error) => this.abort(error),
     );

@@ -12,6 +12,7 @@ import { Sharing } from '@quorate/sharing';
 import { expect, it } from 'vitest';
 import { frameMessage, readPrefixLength, writePrefix } from '../message/framing.ts';
 import type { Responder } from '../rpc/call.ts';
+import { answerOneRequest } from '../rpc/define-method.ts';
 import type { AnyMethod } from '../rpc/method.ts';
 import { echoMethods, plainBytes } from '../testdata/echo-methods.ts';
 import { callFrames, frame, framesOf, preface } from '../testdata/raw-frames.ts';
@@ -259,6 +260,27 @@ it('large messages are packed and unpacked beside the calls of others, and a str
   writePrefix(prefix, 0, bomb.length, true);
   const refused = await client.send({ ...headers, ':path': '/test.Echo/Unary' }, Buffer.concat([prefix, bomb]));
   expect(refused.headers['grpc-status']).toBe('8');
+});
+
+it('a streamed message follows those that are still being compressed', async () => {
+  const plain = [1, 2, 3, 4].map((value) => Buffer.alloc(100_000, value));
+  const chunks = plain.slice(3);
+  const open = answerOneRequest<Uint8Array>(async (_request, _raw, call) => {
+    for (const message of plain.slice(0, 3)) call.write(message);
+    await call.drained();
+    const read = async () => (chunks.length > 0 ? chunks.splice(0) : undefined);
+    await call.writeStreamed({ length: 100_000, summary: new Uint8Array(0), read, close() {} });
+  });
+  await using _server = await start({ methods: [{ kind: 'server_stream', path: '/t/M', request: plainBytes, open }] });
+  await using client = new RawClient();
+  const headers = { ...grpcHeaders, 'grpc-encoding': 'gzip', ':path': '/t/M' };
+  const { body } = await client.send(headers, frameMessage(new Uint8Array(0)));
+  const values = [];
+  for (let at = 0; at < body.length; at += 5 + readPrefixLength(body, at)) {
+    const message = body.subarray(at + 5, at + 5 + readPrefixLength(body, at));
+    values.push((body[at] === 1 ? gunzipSync(message) : message)[0]);
+  }
+  expect(values).toEqual([1, 2, 3, 4]);
 });
 
 it('a client that pings too often is disconnected', async () => {
