@@ -111,3 +111,17 @@ it('past the limit the new watcher is refused, until another one ends', async ()
   stream.call.end();
   expect(sharing.clients.bytes).toBe(0);
 });
+
+it('progress notifications do not pile up behind events that nobody reads', async () => {
+  const timers: (() => void)[] = [];
+  const setTimer = (_: number, callback: () => void) => ({ id: timers.push(callback), cancel() {} });
+  const options = { clock: { monotonicMs: () => 0, setTimer }, watchProgressIntervalMs: 100 };
+  const { stream, sink, cancel } = await watching({ progressNotify: true }, options);
+  sink.streamedEvents(0n, 7, streamed(3));
+  for (let interval = 0; interval < 1_000; interval++) timers.shift()?.();
+  cancel(0n);
+  let responses = 0;
+  while (!(await stream.next()).canceled) responses++;
+  expect(responses).toBeGreaterThan(1);
+  expect(responses).toBeLessThan(20);
+});

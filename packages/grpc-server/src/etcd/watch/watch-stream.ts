@@ -382,7 +382,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   }
 
   #notifyProgress(): void {
-    if (this.#held) return;
+    if (this.#held || this.#unreadAnswers >= unreadAnswersMax) return;
     const startedMs = performance.now();
     for (const [watchId, watcher] of this.#watchers) {
       if (!watcher.progressNotify) continue;
