@@ -1,4 +1,5 @@
 import { type Clock, knob } from '@quorate/ports';
+import { limits } from '@quorate/sharing';
 import { keyTextOf } from '../history/record-reader.ts';
 import { stateOf } from '../state/store-state.ts';
 import type { Store } from '../store/store.ts';
@@ -16,6 +17,15 @@ const watchResponseRevisions = knob('watchResponseRevisions', 1_000, 5);
 
 /** Revisions in a section, so that watchers without events do not wait for too long. */
 const watchSectionRevisions = knob('watchSectionRevisions', 100_000, 20);
+
+/** The smallest section, as a share of the largest. */
+export const sectionShareMin: number = 1 / 64;
+
+/**
+ * A larger delivery is taken in chunks, so it counts as waiting and the next sections shrink. Otherwise each slow
+ * client could hold a full section of its own.
+ */
+const wholeShareMax = 2 * sectionShareMin;
 
 /**
  * A section of history, read for some watchers in steps from the first revision that one of them has not received. It
@@ -41,7 +51,7 @@ export class HistorySection {
   /** It may be for only the first of the candidates. */
   constructor(store: Store, clock: Clock, candidates: readonly Watcher[], bytesMax: number) {
     this.#store = store;
-    this.gathering = new Gathering(store, clock, bytesMax);
+    this.gathering = new Gathering(store, clock, bytesMax, store.sharing.bytesMax(limits.history) * wholeShareMax);
     const first = candidates.reduce(
       (least, { nextRevision }) => Math.min(least, nextRevision),
       Number.POSITIVE_INFINITY,

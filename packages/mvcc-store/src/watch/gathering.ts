@@ -19,12 +19,20 @@ export class Gathering {
   readonly #clock: Clock;
   readonly #fullBytes: number;
   readonly #keptBytesMax: number;
+  readonly #wholeBytesMax: number;
   #bytes = 0;
   /** Bytes of large deliveries, counted once per watcher. */
   #handedBytes = 0;
   #held: HeldRevision | undefined;
 
-  constructor(store: Store, clock: Clock, fullBytes: number = store.sharing.bytesMax(limits.history)) {
+  /** A delivery above `wholeBytesMax` is always taken in chunks. */
+  constructor(
+    store: Store,
+    clock: Clock,
+    fullBytes: number = store.sharing.bytesMax(limits.history),
+    wholeBytesMax: number = Number.POSITIVE_INFINITY,
+  ) {
+    this.#wholeBytesMax = wholeBytesMax;
     this.#store = store;
     this.#clock = clock;
     this.#keptBytesMax = store.sharing.bytesMax(limits.keptEvents);
@@ -61,6 +69,7 @@ export class Gathering {
   #streams({ tail, byteLength }: Delivery): boolean {
     if (tail !== undefined) return true;
     if (byteLength <= smallDeliveryBytes.max) return false;
+    if (byteLength > this.#wholeBytesMax) return true;
     const isBeyond = this.#handedBytes > this.#keptBytesMax;
     this.#handedBytes += byteLength;
     return isBeyond;

@@ -143,6 +143,10 @@ export class HubStream implements WatchSource, WatcherStream, Keeper {
     this.#owner.closed(this);
   }
 
+  has(watcher: Watcher): boolean {
+    return this.#watchers.get(watcher.id) === watcher;
+  }
+
   watchers(): Iterable<Watcher> {
     return this.#watchers.values();
   }

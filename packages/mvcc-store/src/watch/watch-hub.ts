@@ -2,7 +2,7 @@ import { type Clock, knob } from '@quorate/ports';
 import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol';
 import { Account, limits } from '@quorate/sharing';
 import type { Store } from '../store/store.ts';
-import { HistorySection } from './catch-up.ts';
+import { HistorySection, sectionShareMin } from './catch-up.ts';
 import { isDamage } from './history-reader.ts';
 import { HubStream, type StreamOwner } from './hub-stream.ts';
 import { Publisher } from './publisher.ts';
@@ -16,8 +16,6 @@ const watchersPerSection = knob('watchersPerSection', 10_000, 1);
 const watchersPerTurn = knob('watchersPerTurn', 512, 1);
 /** Delivery stops for this turn at this many bytes, which sinks copy in a few milliseconds. */
 const passBytesMax = 16 * 1024 * 1024;
-/** The smallest section, as a share of the largest. */
-const sectionShareMin = 1 / 64;
 
 export interface WatchHubOptions {
   readonly store: Store;
@@ -316,7 +314,7 @@ export class WatchHub {
         this.#eventCount += delivery?.count ?? 0;
         watcher.nextRevision = nextRevision;
       }
-      this.#settle(watcher);
+      if (watcher.stream.has(watcher)) this.#settle(watcher);
     }
     return true;
   }

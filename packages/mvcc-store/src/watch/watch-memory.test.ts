@@ -144,3 +144,30 @@ it('streams that do not read lose what was kept for them, and get it from the hi
   await drain(...listeners);
   for (const listener of listeners) expect(eventsIn(listener.take())).toBe(2);
 });
+
+it('clients that catch up one after the other, and read slowly, hold little together', async () => {
+  const { clock, hub, fill, drain, sharing } = await openSmall();
+  fill(200, 200);
+  const listeners = Array.from({ length: 40 }, () => Object.assign(new ChunkListener(hub), { batchesMax: 1 }));
+  for (const listener of listeners) {
+    listener.watch(0, 'k', 'l', { startRevision: 2 });
+    await clock.runTurns();
+  }
+  const handed = listeners.flatMap(({ blocks }) => [...blocks]).reduce((sum, block) => sum + block.byteLength, 0);
+  expect(handed + sharing.clients.bytes).toBeLessThan(200_000);
+  await drain(...listeners);
+  for (const listener of listeners) expect(eventsIn(listener.take())).toBe(200);
+});
+
+it('a stream that ends while it is handed history leaves no watcher behind', async () => {
+  const { store, clock, hub, fill } = await openSmall();
+  fill(1, 1);
+  const listener = new ChunkListener(hub);
+  listener.packedEvents = () => {
+    listener.close();
+    return true;
+  };
+  listener.watch(0, 'k', 'l', { startRevision: store.revision, prevKv: true });
+  await clock.runTurns();
+  expect([hub.counts.watchers, hub.counts.slowWatchers, hub.wantsPrevious]).toEqual([0, 0, false]);
+});

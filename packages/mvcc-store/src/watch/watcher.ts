@@ -44,6 +44,8 @@ export interface WatcherStream {
   readonly speed: ReadingSpeed;
   /** Hands events to the sink. A watcher that misses them must be set aside, and may get them when the sink resumes. */
   offer(watcher: Watcher, offer: Offer): Outcome;
+  /** False once the watcher has been cancelled, or the stream closed. */
+  has(watcher: Watcher): boolean;
   /** Sets a watcher aside until the stream resumes. */
   stall(watcher: Watcher): void;
   /** Removes a watcher that has been cancelled. */
