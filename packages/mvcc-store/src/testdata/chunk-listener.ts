@@ -1,4 +1,4 @@
-import { type PackedEvents, type StreamedEvents, unpackEvents } from '@quorate/protocol';
+import { type PackedEvents, cursor, readLength, type StreamedEvents, unpackEvents } from '@quorate/protocol';
 import { Listener } from './listener.ts';
 
 /** A stream that takes streamed events too, one chunk at each `takeChunk`. */
@@ -7,6 +7,7 @@ export class ChunkListener extends Listener {
   readonly blocks = new Set<ArrayBufferLike>();
   /** Why its stream was cut off. */
   failure: unknown;
+  wantsWholeEvents = false;
   #reading: { id: bigint; revision: number; events: StreamedEvents; parts: Uint8Array[] } | undefined;
   #isBusy = false;
 
@@ -32,8 +33,9 @@ export class ChunkListener extends Listener {
     const { id, revision, events, parts } = this.#reading;
     this.#isBusy = true;
     try {
-      const chunk = await events.read();
+      const chunk = await events.read(this.wantsWholeEvents);
       for (const { buffer } of chunk ?? []) this.blocks.add(buffer);
+      if (this.wantsWholeEvents) for (const part of chunk ?? []) requireWhole(part);
       if (chunk !== undefined) return void parts.push(...chunk);
     } catch (error) {
       this.failure = error;
@@ -54,4 +56,8 @@ export class ChunkListener extends Listener {
     this.#reading = undefined;
     this.source.close();
   }
+}
+
+function requireWhole(part: Uint8Array): void {
+  for (let at = 0; at < part.length; ) at = readLength(part, at + 1, part.length) + cursor.position;
 }

@@ -1,9 +1,9 @@
+import { Database } from '@quorate/bbolt';
 import { turnKnobs } from '@quorate/ports';
 import { limits } from '@quorate/sharing';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import { type SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
 import { afterEach, expect, it } from 'vitest';
 import { ChunkListener } from '../testdata/chunk-listener.ts';
-import { Listener } from '../testdata/listener.ts';
 import { put, remove, txn } from '../testdata/requests.ts';
 import { openTestStore, printedSeed, settle } from '../testdata/test-store.ts';
 import { WatchHub } from './watch-hub.ts';
@@ -19,13 +19,36 @@ const revisionOf = (event = '') => Number(event.split(' ')[1]);
 
 async function runCase(random: SeededRandom) {
   turnKnobs((_, small) => (random.oneIn(3) ? undefined : small * 2 ** random.below(4)));
-  const { store, clock, ...opened } = await openTestStore();
+  // Pages are read from the file, into memory that the next read overwrites.
+  const disk = new SimulatedDisk();
+  disk.place('d/other', new Uint8Array(0));
+  const database = await Database.open({ disk, path: 'd/db', pageSize: 1024, cacheBytes: 1024 });
+  const { store, clock, ...opened } = await openTestStore({ valueCacheBytesMax: 1 }, database);
   const hub = new WatchHub({ store, clock });
   const key = () => `k${10 + random.below(20)}`;
-  const value = () => 'v'.repeat(random.below(random.oneIn(4) ? 400 : 10));
+  const value = () => 'vwxyz'.charAt(random.below(5)).repeat(random.below(random.oneIn(4) ? 400 : 10));
   const listeners = Array.from({ length: 3 }, () => new ChunkListener(hub));
-  const everything = new Listener(hub);
-  everything.watch(0, 'k', 'l', { prevKv: true });
+  (listeners[0] as ChunkListener).wantsWholeEvents = true;
+  const all: string[] = [];
+  const values = new Map<string, string>();
+  /** Deletes the keys from `deletedFrom` on, and then puts those below it. */
+  const write = (keys: readonly string[], deletedFrom = 'l') => {
+    const note = (key: string, event: string) =>
+      all.push(`${event} ${store.revision + 1}${values.has(key) ? ` (${values.get(key)})` : ''}`);
+    for (const key of [...values.keys()].sort().filter((it) => it >= deletedFrom)) {
+      note(key, `-${key}`);
+      values.delete(key);
+    }
+    const puts = [...new Set(keys)]
+      .filter((it) => it < deletedFrom)
+      .map((key) => {
+        const next = value();
+        note(key, `+${key}=${next}`);
+        values.set(key, next);
+        return put(key, next);
+      });
+    store.txn(txn([], [remove(deletedFrom, 'm'), ...puts]));
+  };
   const watchers = [];
   const removed = new Set<number>();
   const compactions = [];
@@ -35,22 +58,16 @@ async function runCase(random: SeededRandom) {
     const choice = random.below(20);
     if (choice < 2 && !listener.failure) {
       const [start, end = ''] = [key(), ['', 'l', `${key()}~`][random.below(3)]];
-      const startRevision = Math.max(store.compactRevision + 1, 2, store.revision + 1 - random.below(30));
-      const options = { startRevision, prevKv: !random.oneIn(3), withoutPuts: random.oneIn(6) };
+      const startRevision = Math.max(store.compactRevision, 2, store.revision + 1 - random.below(30));
+      const options = { startRevision, prevKv: !random.oneIn(3), withoutPuts: random.oneIn(4) };
       listener.watch(watchers.length, start, end, options);
       watchers.push({ listener, start, end: end || `${start}\0`, ...options });
-    } else if (choice < 6) store.put(put(key(), value()));
-    else if (choice < 9)
-      store.txn(
-        txn(
-          [],
-          [...new Set(Array.from({ length: 12 }, key))].map((it) => put(it, value())),
-        ),
-      );
-    else if (choice < 10) store.deleteRange(remove(key(), 'l'));
+    } else if (choice < 6) write([key()]);
+    else if (choice < 9) write(Array.from({ length: 12 }, key), random.oneIn(2) ? key() : undefined);
+    else if (choice < 10) write([], key());
     else if (choice < 15) void listener.takeChunk();
     else if (choice < 16) listener.batchesMax = 1 + random.below(3);
-    else if (choice < 19) await clock.advance(1);
+    else if (choice < 19) await clock.advance(random.oneIn(3) ? 200 : 1);
     else if (random.oneIn(2) && watchers.length > 0) {
       const id = random.below(watchers.length);
       watchers[id]?.listener.source.remove(BigInt(id));
@@ -60,6 +77,10 @@ async function runCase(random: SeededRandom) {
       compacted.add(store.revision);
       compactions.push(store.compact(store.revision).done);
     }
+  }
+  if (random.oneIn(2)) {
+    listeners[1]?.close();
+    for (const [id, { listener }] of watchers.entries()) if (listener === listeners[1]) removed.add(id);
   }
   await clock.advance(1);
   for (let round = 0; hub.counts.slowWatchers > 0 || listeners.some((it) => it.isReading); round++) {
@@ -74,9 +95,8 @@ async function runCase(random: SeededRandom) {
   expect(clock.monotonicMs() - before).toBeLessThan(limits.slowStream.max);
   expect([store.sharing.clients.bytes, opened.failures]).toEqual([0, []]);
 
-  const all = batchesOf(everything.heard, 0).flat();
   for (const [id, { listener, start, end, startRevision, prevKv, withoutPuts }] of watchers.entries()) {
-    expect(listener.failure).toBeUndefined();
+    if (!removed.has(id)) expect(listener.failure).toBeUndefined();
     const batches = batchesOf(listener.heard, id);
     const got = batches.flat();
     const isWanted = (event: string) =>
@@ -85,7 +105,7 @@ async function runCase(random: SeededRandom) {
     // Only a watcher that reads the compacted revision itself lacks previous values.
     const lacksPrevious = (event: string, at: number) =>
       !prevKv || (!got[at]?.endsWith(')') && compacted.has(revisionOf(event)));
-    const expected = wanted.map((event, at) => (lacksPrevious(event, at) ? event.replace(/ \(v*\)$/, '') : event));
+    const expected = wanted.map((event, at) => (lacksPrevious(event, at) ? event.replace(/ \(\w*\)$/, '') : event));
     const hasEnded = removed.has(id) || listener.heard.some((line) => line.startsWith(`${id} compacted`));
     expect(got).toEqual(hasEnded ? expected.slice(0, got.length) : expected);
     const next = [...batches.slice(1).map(([first]) => first), expected[got.length]];

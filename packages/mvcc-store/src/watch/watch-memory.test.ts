@@ -4,19 +4,20 @@ import { Account, limits, Sharing } from '@quorate/sharing';
 import { VirtualClock } from '@quorate/simulated-ports';
 import { afterEach, expect, it } from 'vitest';
 import { Backend } from '../backend/backend.ts';
+import type { StoreOptions } from '../store/store-options.ts';
 import { ChunkListener } from '../testdata/chunk-listener.ts';
-import { put, remove } from '../testdata/requests.ts';
+import { put, remove, txn } from '../testdata/requests.ts';
 import { openTestStore, settle } from '../testdata/test-store.ts';
 import { WatchHub } from './watch-hub.ts';
 
 afterEach(() => turnKnobs());
 
 /** Of a megabyte, 30 KB are read at a time, 50 KB are kept of a revision, and 80 KB may wait. */
-async function openSmall() {
+async function openSmall(options: Partial<StoreOptions> = {}) {
   turnKnobs((name) => ({ firstEventChunkBytes: 4_000, eventChunkBytes: 8_000, smallDeliveryBytes: 2_000 })[name]);
   const clock = new VirtualClock();
   const sharing = new Sharing({ clock, processBytes: 1_000_000 });
-  const opened = await openTestStore({ clock, sharing });
+  const opened = await openTestStore({ ...options, clock, sharing });
   const hub = new WatchHub(opened);
   const fill = (keys: number, bytes: number) => {
     for (let at = 0; at < keys; at++) opened.store.put(put(`k${100 + at}`, 'v'.repeat(bytes)));
@@ -170,4 +171,89 @@ it('a stream that ends while it is handed history leaves no watcher behind', asy
   listener.watch(0, 'k', 'l', { startRevision: store.revision, prevKv: true });
   await clock.runTurns();
   expect([hub.counts.watchers, hub.counts.slowWatchers, hub.wantsPrevious]).toEqual([0, 0, false]);
+});
+
+it('a begun delivery that loses its share is charged to its client, until it ends', async () => {
+  const { store, clock, hub, sharing } = await openSmall();
+  const listeners = Array.from({ length: 10 }, () => new ChunkListener(hub));
+  store.put(put('k', 'v'.repeat(20_000)));
+  for (const listener of listeners) {
+    listener.watch(0, 'k', '', { startRevision: 2 });
+    await clock.runTurns();
+  }
+  expect(sharing.clients.bytes).toBeGreaterThan(200_000);
+  for (const listener of listeners) listener.close();
+  await clock.runTurns();
+  expect(sharing.clients.bytes).toBe(0);
+});
+
+it.each(['compacted', 'cancelled', 'closed'])('a large revision that was kept is given up: %s', async (end) => {
+  const { store, clock, hub, fill, drain, sharing } = await openSmall();
+  fill(100, 7_000);
+  store.deleteRange(remove('k', 'l'));
+  store.put(put('other'));
+  const listener = new ChunkListener(hub);
+  for (const id of [0, 1]) listener.watch(id, 'k', 'l', { prevKv: true, startRevision: 102 });
+  await clock.runTurns();
+  if (end === 'closed') listener.close();
+  if (end === 'cancelled') listener.source.remove(1n);
+  // It takes the events of the first watcher, and pauses.
+  listener.batchesMax = 1;
+  while (listener.isReading) await Promise.all([listener.takeChunk(), clock.advance(1)]);
+  const before = clock.monotonicMs();
+  await settle(clock, store.compact(store.revision).done);
+  expect(clock.monotonicMs() - before >= limits.slowStream.max).toBe(end === 'compacted');
+  await drain(listener);
+  expect([listener.failure, sharing.clients.bytes]).toEqual([undefined, 0]);
+  expect(listener.take().slice(1)).toEqual(end === 'compacted' ? ['1 compacted at 103'] : []);
+});
+
+it('a watcher of few keys gets the deletion at the compacted revision, which the index has forgotten', async () => {
+  const { store, clock, hub, fill, drain } = await openSmall();
+  store.put(put('a'));
+  store.deleteRange(remove('a'));
+  fill(100, 1);
+  await settle(clock, store.compact(3).done);
+  const listener = new ChunkListener(hub);
+  listener.watch(0, 'a', '', { startRevision: 3 });
+  await drain(listener);
+  expect(listener.take()).toEqual(['0@103: -a 3']);
+});
+
+it('watchers of the same few keys from different revisions get each event once', async () => {
+  const { store, hub, fill, drain } = await openSmall();
+  for (let round = 0; round < 3; round++) fill(100, 1);
+  const listener = new ChunkListener(hub);
+  for (const [id, startRevision] of [100, 200, 2].entries()) listener.watch(id, 'k150', '', { startRevision });
+  await drain(listener);
+  expect([store.revision, ...listener.take().map((batch) => eventsIn([batch]))]).toEqual([301, 2, 1, 3]);
+});
+
+it('a compaction that removes records of the revision being sent cuts the stream off, and breaks no assertion', async () => {
+  const sweep = Promise.withResolvers<void>();
+  const hit = (name: string) => (name === 'compactBeforeCommitBatch' ? sweep.promise : undefined);
+  const failpoints = { hit, skips: () => false };
+  const { store, clock, hub, drain } = await openSmall({ failpoints, compactionBatchMax: 5 });
+  const puts = Array.from({ length: 30 }, (_, at) => put(`k${100 + at}`, 'v'.repeat(7_000)));
+  store.txn(txn([], [...puts, remove('k120', 'l')]));
+  const compacted = store.compact(2).done;
+  await clock.advance(1_000);
+  const listener = new ChunkListener(hub);
+  listener.watch(0, 'k', 'l', { startRevision: 2 });
+  await clock.runTurns();
+  sweep.resolve();
+  await settle(clock, compacted);
+  await drain(listener);
+  expect([listener.take(), listener.failure]).toMatchObject([[], { code: 'compacted' }]);
+});
+
+it('filters apply to the rest of a revision too', async () => {
+  const { store, hub, fill, drain } = await openSmall();
+  fill(60, 7_000);
+  const changes = Array.from({ length: 60 }, (_, at) => (at % 2 === 0 ? put : remove)(`k${100 + at}`));
+  store.txn(txn([], changes));
+  const listener = new ChunkListener(hub);
+  listener.watch(0, 'k', 'l', { startRevision: 62, prevKv: true, withoutPuts: true });
+  await drain(listener);
+  expect(listener.take().join().match(/[+-]k/g)).toEqual(Array(30).fill('-k'));
 });
