@@ -5,6 +5,7 @@ import { S3Client, type S3ClientConfig } from '@aws-sdk/client-s3';
 import { getProfileName, loadSharedConfigFiles } from '@smithy/core/config';
 import { S3Agent } from './s3-agent.ts';
 import type { S3Location } from './s3-url.ts';
+import { untilSilent } from './until-silent.ts';
 import { verifyContainerCredentials } from './verify-container-credentials.ts';
 
 /** Time limits for a connection and for silence on it, in milliseconds. */
@@ -28,7 +29,6 @@ export async function createS3Client(location: S3Location): Promise<S3Client> {
   const bundle = AWS_CA_BUNDLE || profile.ca_bundle;
   const requestHandler = {
     connectionTimeout: connectMsMax,
-    socketTimeout: silenceMsMax,
     httpsAgent: new S3Agent(bundle ? await authoritiesIn(bundle) : undefined, connectMsMax),
   };
   const settings: S3ClientConfig & { readonly ignoreCache: boolean; readonly clientConfig: object } = {
@@ -40,12 +40,13 @@ export async function createS3Client(location: S3Location): Promise<S3Client> {
     responseChecksumValidation: 'WHEN_REQUIRED',
     requestHandler,
     // For the services that hand out credentials.
-    clientConfig: { requestHandler },
+    clientConfig: { requestHandler: { ...requestHandler, socketTimeout: silenceMsMax } },
     // Files with credentials are read again by each client.
     ignoreCache: true,
   };
   verifyContainerCredentials();
   const client = new S3Client(settings);
+  client.config.requestHandler = untilSilent(client.config.requestHandler, silenceMsMax);
   // AWS's directory buckets are the only ones that refuse MD5.
   if (!location.bucket.endsWith('--x-s3')) sendContentMd5(client);
   return client;
