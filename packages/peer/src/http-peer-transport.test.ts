@@ -295,7 +295,7 @@ describe('a reader that does not read', () => {
     heard.destroy();
   });
 
-  it('is disconnected if it accepts nothing within the write timeout', async () => {
+  it('is disconnected only when the slowest link would have taken what waits', async () => {
     const clock = new VirtualClock();
     await using a = await TestPeer.start(1n, { clock, writeTimeoutMs: 8000 });
     a.transport.addPeer(2n, ['http://127.0.0.1:1']);
@@ -308,9 +308,10 @@ describe('a reader that does not read', () => {
     await until(() => a.asked.length > 0, 'the stream');
     // More than the operating system buffers for a connection.
     for (let index = 1; index <= 16; index++) a.transport.send([append(1n, 2n, index, 1024 * 1024)]);
-    await clock.advance(8000);
+    // At 1 Mbit/s, that takes more than two minutes, and the system reports nothing until its end.
+    await clock.advance(150_000);
     expect(a.handler.unreachable).toEqual([]);
-    for (let beats = 0; beats < 100 && a.handler.unreachable.length === 0; beats++) await clock.advance(2000);
+    for (let beats = 0; beats < 300 && a.handler.unreachable.length === 0; beats++) await clock.advance(2000);
     expect(a.handler.unreachable).toEqual([2n]);
     stuck.destroy();
   });

@@ -23,17 +23,3 @@ export class PeerError extends Error {
     this.status = options?.status;
   }
 }
-
-/**
- * Throws a PeerError unless the status of an answer says that the peer accepted the request. `text` is the answer's
- * body.
- */
-export function requireDelivered(peer: string, status: number, text: string): void {
-  if (status === 204 || status === 200) return;
-  const said = `peer ${peer} responded with ${status}: ${text}`;
-  // The status alone is no evidence. A proxy may give it, and etcd gives 403 to a message for another member too.
-  if ((status === 403 || status === 410) && text.includes('removed member')) {
-    throw new PeerError('removed', said, { status });
-  }
-  throw new PeerError(status === 412 ? 'incompatible' : 'status', said, { status });
-}

@@ -9,6 +9,7 @@ import { isBetweenMembers, normalised } from './peer-messages.ts';
 import { PeerUrls } from './peer-urls.ts';
 import { Pipeline } from './pipeline/pipeline.ts';
 import { Prober } from './probing/prober.ts';
+import { RepeatedAppends } from './repeated-appends.ts';
 import { SnapshotSender } from './snapshot/snapshot-sender.ts';
 import { IncomingStream, type IncomingStreamOptions } from './stream/incoming-stream.ts';
 import { OutgoingStream } from './stream/outgoing-stream.ts';
@@ -52,11 +53,13 @@ export class RemotePeer {
   readonly #pipeline: Pipeline;
   readonly #snapshots: SnapshotSender;
   readonly #prober: Prober;
+  readonly #repeated: RepeatedAppends;
 
   constructor(options: RemotePeerOptions) {
     const { peerId, clock, logger, handler, failpoints, writeTimeoutMs } = options;
     this.id = peerId;
     this.#handler = handler;
+    this.#repeated = new RepeatedAppends(clock);
     this.urls = new PeerUrls(options.urls);
     this.activity = new PeerActivity(peerId, clock, logger, this.counters);
     const onRemoved = () => handler.removedFromCluster(peerId);
@@ -65,7 +68,7 @@ export class RemotePeer {
       this.counters.sentFailures++;
       this.activity.failed('write stream', error);
       // The last messages may not have arrived, so raft must ask how far the peer is before it continues.
-      handler.reportUnreachable(peerId);
+      this.#reportLoss();
     };
     const outgoing = { clock, counters: this.counters, writeTimeoutMs, onDetached };
     this.#appends = new OutgoingStream({ kind: 'msgapp', ...outgoing });
@@ -78,7 +81,7 @@ export class RemotePeer {
     this.#incoming = (['msgapp', 'message'] as const).map(
       (kind) => new IncomingStream({ ...shared, kind, onMessages }),
     );
-    this.#pipeline = new Pipeline({ ...shared, onFailed: () => handler.reportUnreachable(peerId) });
+    this.#pipeline = new Pipeline({ ...shared, onFailed: () => this.#reportLoss() });
     this.#snapshots = new SnapshotSender(shared);
     this.#prober = new Prober(shared);
   }
@@ -106,6 +109,7 @@ export class RemotePeer {
   /** Attaches a stream that the peer requested to read from this member. */
   attach(kind: StreamKind, response: ServerResponse): void {
     (kind === 'msgapp' ? this.#appends : this.#others).attach(response);
+    this.#repeated.forget();
     this.activity.reached();
   }
 
@@ -115,6 +119,7 @@ export class RemotePeer {
     const appends: RaftMessage[] = [];
     const others: RaftMessage[] = [];
     for (const message of messages) {
+      if (this.#repeated.isUnderWay(message)) continue;
       if (message.type === MessageType.MsgApp && this.#appends.isAttached) appends.push(message);
       else others.push(message);
     }
@@ -131,6 +136,11 @@ export class RemotePeer {
     const sent = stream.isAttached ? stream.send(messages) : this.#post(messages);
     if (sent) return;
     this.counters.sentFailures++;
+    this.#reportLoss();
+  }
+
+  #reportLoss(): void {
+    this.#repeated.forget();
     this.#handler.reportUnreachable(this.id);
   }
 

@@ -60,7 +60,7 @@ const member = {
     'Web console under /console: read-write, read-only or off; auto allows changes only from browsers on this machine. Not in etcd.',
   ),
   'raft-read-timeout': flag.duration('5s', 'Time without data after which a peer connection is closed. At least 5s.'),
-  'raft-write-timeout': flag.duration('5s', 'Timeout for writes to a peer. At least 5s, for each MiB that waits.'),
+  'raft-write-timeout': flag.duration('5s', 'Timeout for writes to a peer. At least 5s, and extended for a slow link.'),
   'feature-gates': flag.checked('', 'Features to enable or disable: A=true,B=false.', parseGatePairs),
 };
 

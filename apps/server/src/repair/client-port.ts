@@ -3,6 +3,7 @@ import { readEndpoint } from '@quorate/client-core';
 import { type DatabaseRequest, decodeMembers } from '@quorate/member';
 import { PeerClient, type PeerHttp } from '@quorate/peer';
 import { silentLogger } from '@quorate/ports';
+import { transferMsMax } from '@quorate/ports/internal';
 import { type RangeRequest, SnapshotResponse, services } from '@quorate/protocol';
 import type { ClientTls } from '../tls/client-tls.ts';
 import { timeoutSignal, Upstream } from '../upstream/upstream.ts';
@@ -12,7 +13,7 @@ const { Snapshot, Status } = services['etcdserverpb.Maintenance'];
 
 /** Time for each question before the data, and for one of the thousands of ranges, in milliseconds. */
 const timeoutMs = 5_000;
-const rangeMsMax = 30_000;
+const rangeMsMax = 30_000 + transferMsMax(2 * 1024 * 1024);
 
 /** A snapshot of which nothing arrives for this many milliseconds is given up. */
 const silenceMsMax = 60_000;

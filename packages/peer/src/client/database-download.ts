@@ -1,9 +1,11 @@
+import { notFromMember } from '../http/member-answer.ts';
 import { readAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
-import { type PeerIdentity, requestHeaders } from '../identity/peer-identity.ts';
+import { clusterOf, type PeerIdentity, requestHeaders } from '../identity/peer-identity.ts';
 import { ticketHeader } from '../identity/tickets.ts';
 import { PeerError } from '../peer-error.ts';
 import { snapshotChunks } from '../snapshot/snapshot-chunks.ts';
+import { isFromMember } from './is-from-member.ts';
 
 /** Time until the member must have begun to respond, in milliseconds. It commits its database first. */
 const answerTimeoutMs = 15_000;
@@ -27,11 +29,6 @@ export interface DatabaseDownload {
 export async function* downloadDatabase(http: PeerHttp, download: DatabaseDownload): AsyncGenerator<Uint8Array> {
   const response = await firstResponse(http, download);
   try {
-    const { statusCode: status = 0 } = response;
-    if (status !== 200) {
-      const refusal = await readAnswer(response, http.clock, { bytesMax: refusalBytesMax, timeoutMs: answerTimeoutMs });
-      throw new PeerError('status', textOf(refusal), { status });
-    }
     yield* snapshotChunks(response, http.clock);
   } finally {
     response.destroy();
@@ -43,7 +40,7 @@ async function firstResponse(http: PeerHttp, { urls, identity, indexMin, ticket,
   let last: unknown = new PeerError('unreachable', 'the member has no URL');
   for (const baseUrl of urls) {
     try {
-      return await http.send({
+      const response = await http.send({
         baseUrl,
         path,
         method: 'GET',
@@ -51,7 +48,13 @@ async function firstResponse(http: PeerHttp, { urls, identity, indexMin, ticket,
         signal,
         answerTimeoutMs,
       });
+      if (response.statusCode === 200 && clusterOf(response.headers) !== undefined) return response;
+      const refusal = await readAnswer(response, http.clock, { bytesMax: refusalBytesMax, timeoutMs: answerTimeoutMs });
+      if (!(await isFromMember(http, { baseUrl, path }, refusal, answerTimeoutMs)))
+        throw notFromMember(baseUrl, refusal);
+      throw new PeerError('status', textOf(refusal), { status: refusal.status });
     } catch (error) {
+      if (error instanceof PeerError && error.status !== undefined) throw error;
       last = error;
     }
   }

@@ -16,8 +16,9 @@ import { PeerClient } from './peer-client.ts';
 async function saying(
   text: string | Uint8Array,
   status = 200,
+  headers: Record<string, string> = {},
 ): Promise<{ client: PeerClient; url: string } & AsyncDisposable> {
-  const server = createServer((_request, response) => response.writeHead(status).end(text));
+  const server = createServer((_request, response) => response.writeHead(status, headers).end(text));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const http = new PeerHttp({ clock: new NodeClock() });
   return {
@@ -36,17 +37,8 @@ describe('a client of other members', () => {
     [200, ''],
     [200, 'nine bytes'],
   ] as const)('takes no lease of a batch for lost after the response %i "%s"', async ([status, text]) => {
-    await using other = await saying(text, status);
+    await using other = await saying(text, status, { 'x-etcd-cluster-id': '1' });
     await expect(other.client.renewLeases([other.url], [7n], 2000)).rejects.toThrow();
-  });
-
-  it("takes no lease for lost, and no replacement for refused, on a proxy's word", async () => {
-    await using missing = await saying('no route', 404);
-    await expect(missing.client.renewLease([missing.url], 7n, 2000)).rejects.toThrow('no route');
-    const asked = LeaseInternalRequest.create({});
-    await expect(missing.client.leaseTimeToLive([missing.url], asked, 2000)).rejects.toThrow('no route');
-    await using mesh = await saying('RBAC: access denied', 403);
-    await expect(mesh.client.replace([mesh.url], '{}', 2000)).rejects.toMatchObject({ status: undefined });
   });
 
   it('reaches a member whose stored URL has an IPv4 address in brackets', async () => {
@@ -113,7 +105,7 @@ describe('a client of other members', () => {
     await using endless = await saying('x'.repeat(2 * 1024 * 1024));
     await expect(endless.client.serverVersion([endless.url], 2000)).rejects.toMatchObject({ code: 'bad-answer' });
     await using nameless = await saying('[]');
-    await expect(nameless.client.members([nameless.url], 2000)).rejects.toMatchObject({ code: 'bad-answer' });
+    await expect(nameless.client.members([nameless.url], 2000)).rejects.toMatchObject({ code: 'unreachable' });
   });
 
   it('accepts the many keys of a lease', async () => {
@@ -121,6 +113,8 @@ describe('a client of other members', () => {
     const leaseTimeToLiveResponse = LeaseTimeToLiveResponse.create({ id: 7n, ttl: 60, keys });
     await using leader = await saying(
       LeaseInternalResponse.encode(LeaseInternalResponse.create({ leaseTimeToLiveResponse })),
+      200,
+      { 'content-type': 'application/protobuf' },
     );
     const answer = await leader.client.leaseTimeToLive([leader.url], LeaseInternalRequest.create({}), 2000);
     expect(answer?.leaseTimeToLiveResponse?.keys).toHaveLength(keys.length);

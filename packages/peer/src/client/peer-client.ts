@@ -7,13 +7,15 @@ import {
 } from '@quorate/protocol';
 import { askerHeaders, decodeLeaseAnswer, type LeaseAnswer, type LeaseAsker } from '../framing/lease-question.ts';
 import { decodeOutcomes, encodeIntegers, type RenewalOutcome } from '../framing/renewal-batch.ts';
+import { notFromMember } from '../http/member-answer.ts';
 import { ask, type PeerAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp, PeerRequest } from '../http/peer-request.ts';
-import { originHeaders, type ShownOrigin, shownOrigin } from '../identity/peer-identity.ts';
+import { clusterOf, originHeaders, type ShownOrigin, shownOrigin } from '../identity/peer-identity.ts';
 import { ticketPath } from '../identity/tickets.ts';
 import type { HashProvenance, HashRangeRequest } from '../listener/peer-requests.ts';
 import { PeerError } from '../peer-error.ts';
 import { type DatabaseDownload, downloadDatabase } from './database-download.ts';
+import { isFromMember } from './is-from-member.ts';
 
 /** Maximum size of an answer in bytes, far above what a member says about itself or its cluster. */
 const answerBytesMax = 1024 * 1024;
@@ -56,14 +58,10 @@ export class PeerClient {
   /** Gets the cluster as that member sees it. */
   async members(urls: readonly string[], timeoutMs: number): Promise<RemoteCluster> {
     const answer = await this.#ask(urls, { path: '/members', method: 'GET', headers: {} }, timeoutMs);
-    const clusterId = parseHexId(String(answer.headers['x-etcd-cluster-id'] ?? ''));
-    if (clusterId === undefined) {
-      throw new PeerError('bad-answer', 'the member did not report its cluster id');
-    }
     const digests = answer.headers['x-quorate-digests']?.toString();
     const positions = answer.headers['x-quorate-positions']?.toString();
     return {
-      clusterId,
+      clusterId: clusterOf(answer.headers) ?? 0n,
       members: textOf(answer),
       ...shownOrigin(answer.headers),
       ...(digests ? { digests } : {}),
@@ -211,11 +209,16 @@ export class PeerClient {
   }
 
   /** Whether the member at these URLs has issued a ticket. */
-  confirms(urls: readonly string[], ticket: string, timeoutMs: number): Promise<boolean> {
-    return this.#ask(urls, { path: ticketPath(ticket), method: 'GET', headers: {} }, timeoutMs).then(
-      ({ status }) => status === 204,
-      () => false,
-    );
+  async confirms(urls: readonly string[], ticket: string, timeoutMs: number): Promise<boolean> {
+    const statusOf = async (baseUrl: string, asked: string) => {
+      const request = { baseUrl, path: ticketPath(asked), method: 'GET' as const, headers: {} };
+      return (await ask(this.#http, request, { bytesMax: answerBytesMax, timeoutMs }).catch(() => undefined))?.status;
+    };
+    for (const baseUrl of urls) {
+      // A member that is starting names no cluster. Unlike a proxy, it does not say the same of every ticket.
+      if ((await statusOf(baseUrl, ticket)) === 204) return ((await statusOf(baseUrl, 'none')) ?? 204) !== 204;
+    }
+    return false;
   }
 
   /** Yields the member's database, followed by its SHA-256. Throws a PeerError with the status 404 if it runs etcd. */
@@ -234,13 +237,12 @@ export class PeerClient {
       try {
         const answer = await ask(this.#http, { ...request, baseUrl }, { bytesMax, timeoutMs });
         const { status } = answer;
-        // These refuse a replacement. From a member, they name its cluster.
-        const isOfProxy = (status === 403 || status === 409) && !answer.headers['x-etcd-cluster-id'];
-        if (isOfProxy) throw new PeerError('unreachable', `${baseUrl} responded with ${status}: ${textOf(answer)}`);
+        if (!(await isFromMember(this.#http, { ...request, baseUrl }, answer, timeoutMs)))
+          throw notFromMember(baseUrl, answer);
         if (status >= 300) throw new PeerError('status', textOf(answer), { status });
         return answer;
       } catch (error) {
-        // An error status is an answer too. The next URL is only tried if there was no answer.
+        // A member's error status is an answer too. The next URL is only tried if there was no answer.
         if (error instanceof PeerError && error.status !== undefined) throw error;
         last = error;
       }
@@ -249,7 +251,6 @@ export class PeerClient {
   }
 }
 
-/** A proxy in front of the leader may give the same status. */
 function isLeaseNotFound(error: unknown): boolean {
   return error instanceof PeerError && error.status === 404 && error.message.includes('lease not found');
 }

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { pipeline } from 'node:stream/promises';
 import type { Clock, Logger } from '@quorate/ports';
+import { socketBufferBytesMax, transferMsMax } from '@quorate/ports/internal';
 import { hexId } from '@quorate/protocol';
 import type { HttpPeerTransport } from '../http-peer-transport.ts';
 import { requireCompatible, senderOf } from '../identity/peer-identity.ts';
@@ -48,7 +49,9 @@ export async function sendDatabase(
 /** Gives up on a receiver that stops reading, because the database grows as long as its copy is open. */
 async function* whileRead(chunks: AsyncIterable<Uint8Array>, response: ServerResponse, clock: Clock) {
   for await (const chunk of chunks) {
-    const timer = clock.setTimer(silenceMsMax, () => response.destroy());
+    // The operating system accepts more only when much of its buffer is free.
+    const limitMs = silenceMsMax + transferMsMax(chunk.length + socketBufferBytesMax / 2);
+    const timer = clock.setTimer(limitMs, () => response.destroy());
     try {
       yield chunk;
     } finally {

@@ -1,10 +1,12 @@
-import { hexId, RaftMessage } from '@quorate/protocol';
-import { ask, textOf } from '../http/peer-answer.ts';
+import { transferMsMax } from '@quorate/ports/internal';
+import { RaftMessage } from '@quorate/protocol';
+import { requireDelivered } from '../http/member-answer.ts';
+import { ask } from '../http/peer-answer.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
 import { type PeerIdentity, requestHeaders } from '../identity/peer-identity.ts';
 import type { PeerActivity } from '../peer-activity.ts';
 import type { PeerCounters } from '../peer-counters.ts';
-import { PeerError, requireDelivered } from '../peer-error.ts';
+import { PeerError } from '../peer-error.ts';
 import type { PeerUrls } from '../peer-urls.ts';
 
 /** Concurrent requests to a member, as in etcd, so that a slow one does not hold up the others. */
@@ -17,8 +19,8 @@ const waitingMax = 64;
 const answerBytesMax = 64 * 1024;
 
 /**
- * Time limit for delivering a message, in milliseconds. After that it is outdated: raft has sent it again, or something
- * newer.
+ * Time limit for delivering a message, in milliseconds, on top of what the bytes under way take on the slowest link.
+ * After that it is outdated: raft has sent it again, or something newer.
  */
 const deliveryMsMax = 5000;
 
@@ -41,6 +43,7 @@ export class Pipeline {
   readonly #waiting: RaftMessage[] = [];
   readonly #abandoned = new AbortController();
   #underWay = 0;
+  #bytesUnderWay = 0;
   #stopped = false;
 
   constructor(options: PipelineOptions) {
@@ -84,8 +87,10 @@ export class Pipeline {
     const { urls, activity, counters, onFailed, onRemoved } = this.#options;
     const url = urls.current;
     if (url === undefined) return;
+    const body = RaftMessage.encode(message);
+    this.#bytesUnderWay += body.length;
     try {
-      await this.#deliver(url, RaftMessage.encode(message));
+      await this.#deliver(url, body);
       activity.reached();
     } catch (error) {
       if (this.#stopped) return;
@@ -94,16 +99,18 @@ export class Pipeline {
       activity.failed('post message', error);
       onFailed();
       if (error instanceof PeerError && error.code === 'removed') onRemoved();
+    } finally {
+      this.#bytesUnderWay -= body.length;
     }
   }
 
   async #deliver(baseUrl: string, body: Uint8Array): Promise<void> {
     const { identity, http, peerId, counters } = this.#options;
     const headers = { ...requestHeaders(identity), 'Content-Type': 'application/protobuf' };
-    const limits = { bytesMax: answerBytesMax, timeoutMs: deliveryMsMax };
+    const limits = { bytesMax: answerBytesMax, timeoutMs: deliveryMsMax + transferMsMax(this.#bytesUnderWay) };
     const { signal } = this.#abandoned;
     const answer = await ask(http, { baseUrl, path: '/raft', method: 'POST', headers, body, signal }, limits);
-    requireDelivered(hexId(peerId), answer.status, textOf(answer));
+    requireDelivered(peerId, identity.clusterId, answer);
     counters.sentBytes += body.length;
   }
 }

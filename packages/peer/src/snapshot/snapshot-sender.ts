@@ -1,12 +1,13 @@
 import type { Clock, Logger } from '@quorate/ports';
 import { hexId, RaftMessage, type SnapshotBody } from '@quorate/protocol';
 import { lengthBytes, writeLength } from '../framing/length-prefix.ts';
-import { readAnswer, textOf } from '../http/peer-answer.ts';
+import { requireDelivered } from '../http/member-answer.ts';
+import { readAnswer } from '../http/peer-answer.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
 import { type PeerIdentity, requestHeaders } from '../identity/peer-identity.ts';
 import type { PeerActivity } from '../peer-activity.ts';
 import type { PeerCounters } from '../peer-counters.ts';
-import { PeerError, requireDelivered } from '../peer-error.ts';
+import { PeerError } from '../peer-error.ts';
 import type { PeerUrls } from '../peer-urls.ts';
 
 /** The answer to a snapshot is empty or an error text, and arrives soon after its headers. etcd waits equally long. */
@@ -102,7 +103,7 @@ export class SnapshotSender {
         signal: abort.signal,
       });
       const answer = await readAnswer(response, clock, answerLimits);
-      requireDelivered(hexId(peerId), answer.status, textOf(answer));
+      requireDelivered(peerId, identity.clusterId, answer);
       counters.sentBytes += sizeBytes;
     } catch (error) {
       // If the peer refused before it had received everything, the rest must not be sent.

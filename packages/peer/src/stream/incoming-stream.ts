@@ -2,12 +2,13 @@ import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { readSocket } from '@quorate/http2/internal';
 import type { Clock, Logger, Timer } from '@quorate/ports';
 import { hexId, type RaftMessage } from '@quorate/protocol';
-import { readAnswer, textOf } from '../http/peer-answer.ts';
+import { refusalIn } from '../http/member-answer.ts';
+import { readAnswer } from '../http/peer-answer.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
 import { isSameCluster, type PeerIdentity, requireCompatible, streamHeaders } from '../identity/peer-identity.ts';
 import type { PeerActivity } from '../peer-activity.ts';
 import type { PeerCounters } from '../peer-counters.ts';
-import { PeerError, requireDelivered } from '../peer-error.ts';
+import { PeerError } from '../peer-error.ts';
 import type { PeerUrls } from '../peer-urls.ts';
 import { type StreamKind, streamDecoder, streamPath } from './stream-kind.ts';
 
@@ -142,8 +143,8 @@ export class IncomingStream {
     // A member that is starting names no cluster.
     const refusal = isSameCluster(headers, identity.clusterId) ? this.#options.refusal(headers) : undefined;
     if (refusal !== undefined) throw new PeerError('incompatible', refusal);
-    if (status === 200) requireCompatible(headers, identity);
-    else requireDelivered(hexId(peerId), status, textOf(await readAnswer(response, clock, refusalLimits)));
+    if (status === 200 && headers['x-etcd-cluster-id'] !== undefined) requireCompatible(headers, identity);
+    else throw refusalIn(peerId, identity.clusterId, await readAnswer(response, clock, refusalLimits));
   }
 
   /** Passes on messages until the stream breaks. */

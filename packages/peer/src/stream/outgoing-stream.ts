@@ -1,6 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Clock, Timer } from '@quorate/ports';
+import { socketBufferBytesMax, transferMsMax } from '@quorate/ports/internal';
 import type { RaftMessage } from '@quorate/protocol';
 import { limits } from '@quorate/sharing';
 import { linkHeartbeat } from '../framing/message-stream.ts';
@@ -13,9 +14,6 @@ import { type StreamEncoder, type StreamKind, streamEncoder } from './stream-kin
  */
 const linkHeartbeatMs = 5000 / 3;
 
-/** The amount that a reader must accept within the write timeout, in bytes: usually the largest append. */
-const timedBytes = 1024 * 1024;
-
 /** Writes up to this size, in bytes, reuse their memory. For larger ones, allocating costs little beside copying. */
 const reusedBytes = 256 * 1024;
 
@@ -23,7 +21,7 @@ export interface OutgoingStreamOptions {
   readonly kind: StreamKind;
   readonly clock: Clock;
   readonly counters: PeerCounters;
-  /** Time to accept 1 MiB, or whatever is waiting if that is less, in milliseconds. Slower readers are cut off. */
+  /** Time for a reader to accept what is waiting, in milliseconds, on top of what the slowest link would take. */
   readonly writeTimeoutMs: number;
   /** Called when the connection was lost without a call of `detach`. */
   readonly onDetached: (error: unknown) => void;
@@ -119,8 +117,8 @@ export class OutgoingStream {
       this.#takenMs = nowMs;
       return;
     }
-    // The operating system accepts all waiting data in one operation and only reports it at the end.
-    const limitMs = writeTimeoutMs * Math.max(1, writableLength / timedBytes);
+    // The operating system reports a write only at its end, and resumes it only when much of its buffer is free.
+    const limitMs = writeTimeoutMs + transferMsMax(writableLength + Math.min(takenBytes, socketBufferBytesMax / 2));
     if (nowMs - this.#takenMs < limitMs) return;
     this.detach();
     onDetached(new Error(`the reader accepted no data for ${Math.round(nowMs - this.#takenMs)} ms`));
