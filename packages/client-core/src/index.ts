@@ -2,13 +2,14 @@
 
 export { type EndpointAddress, placeOf, readEndpoint, tidyEndpoint } from './endpoints/endpoint-address.ts';
 export { isServedByLearners, urlsOfVoters } from './endpoints/learners.ts';
+export { Liveness, type PingedConnection } from './endpoints/liveness.ts';
 export { MemberHealth } from './endpoints/member-health.ts';
 export { type RotatedMember, Rotation } from './endpoints/rotation.ts';
 
 // What an error means.
 
 export { type CallStatus, codeOfReason, codeOfStatus } from './errors/code-of-status.ts';
-export { isTransient, mayHaveExecuted, wantsToken } from './errors/error-handling.ts';
+export { isTransient, mayHaveExecuted, speaksAgainstMember, wantsToken } from './errors/error-handling.ts';
 export { type ClientErrorCode, type EtcdErrorCode, serverErrorCodes } from './errors/etcd-error-code.ts';
 
 // Keys.

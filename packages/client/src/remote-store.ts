@@ -57,7 +57,7 @@ export class RemoteStore implements Store {
 
   async session(options: SessionOptions = {}): Promise<Session> {
     refuseUnknown('session', options, 'session');
-    return await createSession(this.leases, options);
+    return await createSession(this.leases, this.#calls.context.clock, options);
   }
 
   mutex(name: BytesLike, ...surplus: never[]): Mutex {

@@ -13,4 +13,5 @@ export const harmlessLosses: Readonly<Record<string, string>> = Object.fromEntri
     'such a time is refused, and no page of the manual shows it',
   ]),
   ['grpc-server.WatchStream(2)', 'the server makes the calls, and no page of the manual shows another one'],
+  ['client-core type Rotation.replace(1)', 'members must extend MemberHealth, from which they inherit it'],
 ]);

@@ -3,6 +3,7 @@ import {
   backoffMs,
   type EndpointAddress,
   hostRuntime,
+  Liveness,
   MemberHealth,
   type RotatedMember,
   type Runtime,
@@ -31,7 +32,7 @@ export interface ConnectionSettings {
   readonly connectMs?: number | undefined;
   /** Time between pings in milliseconds; 0 for none. */
   readonly keepaliveMs: number;
-  /** Time to wait for the response to a ping before the connection counts as dead, in milliseconds; 0 for no pings. */
+  /** Time for the response to a ping, in milliseconds; 0 for no pings. Any data counts as one. */
   readonly keepaliveTimeoutMs: number;
   /** Whether to send pings while there are no calls. */
   readonly pingsIdle: boolean;
@@ -159,11 +160,21 @@ export class UpstreamMember extends MemberHealth implements RotatedMember {
     const { keepaliveMs, keepaliveTimeoutMs, pingsIdle } = this.#settings;
     if (keepaliveMs <= 0 || keepaliveTimeoutMs <= 0) return;
     const { clock } = this.#runtime;
+    const liveness = new Liveness(
+      {
+        intervalMs: keepaliveMs,
+        timeoutMs: keepaliveTimeoutMs,
+        bytesReceived: () => connection.stats.bytesReceived,
+        ping: (onReply) => connection.ping(onReply),
+      },
+      clock,
+    );
     const ping = () => {
-      if (connection.closed) pings.cancel();
-      if (connection.closed || (connection.stats.streamsOpen === 0 && !pingsIdle)) return;
-      const timeout = clock.setTimer(keepaliveTimeoutMs, () => connection.destroy());
-      connection.ping(() => timeout.cancel());
+      if (connection.closed) {
+        pings.cancel();
+        liveness.stop();
+      } else if (connection.stats.streamsOpen > 0 || pingsIdle)
+        liveness.ask((isAlive) => isAlive || connection.destroy());
     };
     const pings = repeat(keepaliveMs, ping, clock);
   }

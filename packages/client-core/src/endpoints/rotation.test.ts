@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { hostRuntime } from '../waiting/runtime.ts';
 import { MemberHealth } from './member-health.ts';
 import { type RotatedMember, Rotation } from './rotation.ts';
 
@@ -77,4 +78,42 @@ it('members that stay keep their connections, and callers hear of the change', a
   expect(await heard).toBe(true);
   expect([member('a') === a, a.close.mock.calls.length, b.close.mock.calls.length]).toEqual([true, 0, 1]);
   expect(rotation.members.map(({ address }) => address.name)).toEqual(['a', 'd']);
+});
+
+it('a caller that stays gets one member until that fails, however long ago', () => {
+  const first = rotation.stay(false);
+  expect([rotation.stay(false), rotation.stay(true)]).toEqual([first, first]);
+  first?.failed(performance.now());
+  first?.succeeded();
+  vi.advanceTimersByTime(60_000);
+  const second = rotation.stay(false);
+  expect(second).not.toBe(first);
+  expect(rotation.stay(false)).toBe(second);
+  use([...'abc'].filter((name) => member(name) !== second).join(''));
+  expect(rotation.stay(false)).not.toBe(second);
+});
+
+it('a member that keeps calls waiting is left, and avoided until it responds', () => {
+  const first = rotation.stay(false) as FakeMember;
+  first.asked(performance.now());
+  vi.advanceTimersByTime(900);
+  first.asked(performance.now());
+  expect(rotation.stay(false)).toBe(first);
+  vi.advanceTimersByTime(100);
+  expect(rotation.stay(false)).not.toBe(first);
+  expect(picks(4)).not.toContain(first.address.name);
+  first.succeeded();
+  expect(picks(3)).toBe('abc');
+});
+
+it('callers that stay spread over the members, whichever connects first', () => {
+  const chosen = [0, 1, 2].map((lot) => {
+    rotation = new Rotation({ ...hostRuntime, random: { ...hostRuntime.random, below: () => lot } });
+    use('abc');
+    for (const name of 'bc') member(name).isReady = false;
+    expect(rotation.stay(false)).toBe(member('a'));
+    for (const name of 'bc') member(name).isReady = true;
+    return rotation.stay(false)?.address.name;
+  });
+  expect(chosen).toEqual(['a', 'b', 'c']);
 });

@@ -20,11 +20,17 @@ export class Rotation<Member extends RotatedMember> {
   readonly #clock: TimerClock;
   #members: readonly Member[] = [];
   #turn: number;
+  /** Chooses the member that this caller prefers. All callers would otherwise stay with the first that connects. */
+  readonly #lot: number;
+  #awaitsPreferred = true;
+  /** The member that `stay` hands out, and its setbacks when it was chosen. */
+  #kept: { readonly member: Member; readonly setbacks: number } | undefined;
 
   constructor({ clock, random }: Runtime = hostRuntime) {
     this.changes = new Changes(clock);
     this.#clock = clock;
     this.#turn = random.below(1024);
+    this.#lot = this.#turn;
   }
 
   get members(): readonly Member[] {
@@ -41,6 +47,7 @@ export class Rotation<Member extends RotatedMember> {
     for (const address of addresses) after.set(address.name, before.get(address.name) ?? create(address));
     for (const [name, member] of before) if (!after.has(name)) member.close();
     this.#members = [...after.values()];
+    if (this.#kept && !after.has(this.#kept.member.address.name)) this.#kept = undefined;
     this.changes.announce();
   }
 
@@ -48,6 +55,28 @@ export class Rotation<Member extends RotatedMember> {
   get areLearners(): boolean {
     const nowMs = this.#clock.monotonicMs();
     return this.#members.every((member) => member.isLearner(nowMs));
+  }
+
+  /** Like `pick`, but the same member for as long as it works. So another one that hangs holds up no call. */
+  stay(isForLearners: boolean): Member | undefined {
+    this.#returnToPreferred();
+    const kept = this.#kept?.member;
+    const nowMs = this.#clock.monotonicMs();
+    const works = kept?.isReady && kept.setbacks === this.#kept?.setbacks && !kept.isSuspect(nowMs);
+    if (works && !kept.isLearner(nowMs)) return kept;
+    const member = this.pick(isForLearners);
+    this.#kept = member && { member, setbacks: member.setbacks };
+    return member;
+  }
+
+  /** Once for each new connection to it, which shows that it responds. */
+  #returnToPreferred(): void {
+    const member = this.#members[this.#lot % this.#members.length];
+    if (member === undefined) return;
+    const { isReady } = member;
+    if (!isReady) member.connect();
+    else if (this.#awaitsPreferred) this.#kept = { member, setbacks: member.setbacks };
+    this.#awaitsPreferred = !isReady;
   }
 
   /**

@@ -50,6 +50,23 @@ export function isTransient(code: EtcdErrorCode): boolean {
   return transient.has(code);
 }
 
+/** Errors that are not retried, but which another member might not have caused. */
+const ofOneMember: ReadonlySet<EtcdErrorCode> = new Set<EtcdErrorCode>([
+  'aborted',
+  'canceled',
+  'corrupt',
+  'deadline-exceeded',
+  'not-leader',
+  'timeout',
+  'unimplemented',
+  'unknown',
+]);
+
+/** Whether the next call should go to another member. Any other error is the response of a member that works. */
+export function speaksAgainstMember(code: EtcdErrorCode): boolean {
+  return transient.has(code) || ofOneMember.has(code);
+}
+
 /** Whether a new auth token resolves the error. */
 export function wantsToken(code: EtcdErrorCode): boolean {
   return code === 'invalid-auth-token' || code === 'auth-revision-old' || code === 'user-empty';

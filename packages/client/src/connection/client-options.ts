@@ -44,8 +44,8 @@ export interface ClientOptions {
   /** Interval between the keepalive pings sent to the server, in milliseconds. Defaults to 10 000. */
   readonly keepaliveIntervalMs?: number | undefined;
   /**
-   * How long to wait for the reply to a keepalive ping before the connection is considered dead, in milliseconds.
-   * Defaults to 3000.
+   * How long to wait for the reply to a keepalive ping, in milliseconds. Defaults to 3000. A connection is considered
+   * dead only if nothing at all has arrived for the interval and this time together.
    */
   readonly keepaliveTimeoutMs?: number | undefined;
   /**

@@ -46,7 +46,7 @@ export class EndpointSet {
    * @param isForLearners whether learners serve the call too
    */
   pick(name?: string, isForLearners = false): Endpoint | undefined {
-    if (name === undefined) return this.#own.pick(isForLearners);
+    if (name === undefined) return this.#own.stay(isForLearners);
     const named = this.#named(name);
     return named.isReady ? named : undefined;
   }

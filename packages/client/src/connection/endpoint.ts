@@ -16,6 +16,7 @@ import {
 } from '@quorate/client-core';
 import { connectionFailure } from './connection-failure.ts';
 import { withNameResolver } from './name-resolver.ts';
+import { withPatientPings } from './patient-pings.ts';
 import { type HttpProxy, proxyFor } from './proxy.ts';
 
 /** How long a call that has already failed may wait to find out the reason. */
@@ -35,7 +36,8 @@ export interface ClientMachine extends Runtime {
 /** The real ones. */
 export const hostMachine: ClientMachine = {
   ...hostRuntime,
-  openChannel: (target, credentials, options) => new Channel(withNameResolver(target), credentials, options),
+  openChannel: (target, credentials, options) =>
+    new Channel(withNameResolver(target), ...withPatientPings(credentials, options)),
 };
 
 /** Creates channels. Credentials are requested again after certificates have changed. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { createSecureContext } from 'node:tls';
+import { createSecureContext, type TLSSocket } from 'node:tls';
 import { type ChannelCredentials, credentials } from '@grpc/grpc-js';
 import { allowShortKeys, authoritiesIn, serverProblem } from '@quorate/certificates';
 import { withChosenOptions } from '@quorate/certificates/internal';
@@ -8,7 +8,7 @@ import { type EndpointAddress, repeat, type Timer } from '@quorate/client-core';
 import { invalidArgument } from '../errors/local-errors.ts';
 import { notice } from './call-events.ts';
 import type { TlsOptions } from './client-options.ts';
-import { VerifiedCredentials } from './verified-credentials.ts';
+import { InspectedCredentials } from './inspected-credentials.ts';
 
 const reloadIntervalMsDefault = 10_000;
 
@@ -112,8 +112,8 @@ function build([ca, key, cert]: Material, options: TlsOptions, host: string): Ch
     checkServerIdentity: () => undefined,
   });
   if (options.insecureSkipVerify === true) return unverified;
-  return new VerifiedCredentials(unverified, (socket) =>
-    serverProblem(socket, given ?? authoritiesIn(undefined), { host }),
+  return new InspectedCredentials(unverified, (socket) =>
+    serverProblem(socket as TLSSocket, given ?? authoritiesIn(undefined), { host }),
   );
 }
 

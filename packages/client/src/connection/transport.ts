@@ -7,6 +7,7 @@ import {
   pause,
   type Runtime,
   renewalsMaxAfter,
+  speaksAgainstMember,
   TokenSource,
   wantsToken,
 } from '@quorate/client-core';
@@ -229,6 +230,7 @@ export class Transport {
       state.endpoint = endpoint;
       state.attempts++;
       const token = method.name === 'Authenticate' ? undefined : this.#tokens.token;
+      endpoint.asked(this.#nowMs);
       try {
         const response = await unaryCall(endpoint, {
           method,
@@ -242,6 +244,8 @@ export class Transport {
         endpoint.succeeded();
         return response;
       } catch (error) {
+        if (isEtcdError(error) && speaksAgainstMember(error.code)) endpoint.failed(this.#nowMs);
+        else endpoint.succeeded();
         if (!isEtcdError(error)) throw error;
         await this.#recover(error, kind, options, state, token);
       }
@@ -268,7 +272,6 @@ export class Transport {
     // A member that has waited for a leader in vain gives up with this code, although the call may have seconds left.
     const hasGivenUp = error.code === 'timeout' && this.#remainingMs(state) > 1_000;
     if (!isTransient(error.code) && !hasGivenUp) throw this.#final(error, state);
-    state.endpoint?.failed(this.#nowMs);
     state.mayHaveExecuted ||= error.mayHaveExecuted;
     const isSafe = kind === 'read' || options.idempotent === true || !error.mayHaveExecuted;
     const pauseMs = backoffMs(state.attempts, this.runtime.random);
@@ -364,7 +367,7 @@ export class Transport {
   #streamEnded(endpoint: Endpoint, token: string | undefined, error: EtcdError | undefined): void {
     if (error === undefined) return;
     if (error.code === 'not-supported-for-learner') endpoint.rejectedAsLearner(this.#nowMs);
-    if (isTransient(error.code)) endpoint.failed(this.#nowMs);
+    if (speaksAgainstMember(error.code)) endpoint.failed(this.#nowMs);
     if (wantsToken(error.code)) this.#tokens.refuse(token);
   }
 }

@@ -102,21 +102,6 @@ describe('retries', () => {
     expect(other.calls.get(kv.Range.path)).toBe(20);
   });
 
-  it('with endpoints in rotation if all are healthy', async () => {
-    await using other = await FakeServer.start();
-    for (const each of [server, other]) each.on(kv.Range, () => rangeDone);
-    await using both = new EtcdClient({ endpoints: [server.endpoint, other.endpoint] });
-    await expect
-      .poll(async () => {
-        await both.kv.range('k');
-        return other.calls.size + server.calls.size;
-      })
-      .toBe(2);
-    const before = other.calls.get(kv.Range.path) ?? 0;
-    for (let index = 0; index < 20; index++) await both.kv.range('k');
-    expect((other.calls.get(kv.Range.path) ?? 0) - before).toBe(10);
-  });
-
   it('a call whose token was rejected, with a new token', async () => {
     server.on(auth.Authenticate, ({ before }) => ({ messages: [{ header, token: `token-${before}` }] }));
     server.on(kv.Put, ({ headers }) =>

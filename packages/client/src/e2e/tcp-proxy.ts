@@ -1,15 +1,19 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
+import { Readable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { freePort } from '@quorate/real-etcd';
 
-/** A TCP proxy in front of a server. It can cut, delay and partition the connections. */
+/** A TCP proxy in front of a server. It can cut, delay, slow down and partition the connections. */
 export class TcpProxy implements AsyncDisposable {
   readonly endpoint: string;
+  /** How much has arrived from both sides. */
+  bytes = 0;
   readonly #server: Server;
   readonly #target: number;
   readonly #pairs = new Set<readonly [Socket, Socket]>();
   #delayMs = 0;
+  #bytesPerMs = 0;
   #isPartitioned = false;
   #refuses = false;
 
@@ -61,6 +65,11 @@ export class TcpProxy implements AsyncDisposable {
     this.#delayMs = ms;
   }
 
+  /** Lets new connections carry only this much in each direction. Whatever is sent faster waits in the proxy. */
+  limitRate(bytesPerMs: number): void {
+    this.#bytesPerMs = bytesPerMs;
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     this.cut();
     this.#server.close();
@@ -75,8 +84,8 @@ export class TcpProxy implements AsyncDisposable {
     const upstream = connect(this.#target, '127.0.0.1');
     const pair = [socket, upstream] as const;
     this.#pairs.add(pair);
-    this.#forward(socket, upstream);
-    this.#forward(upstream, socket);
+    this.#forward(this.#paced(socket), upstream);
+    this.#forward(this.#paced(upstream), socket);
     const drop = () => {
       this.#pairs.delete(pair);
       socket.destroy();
@@ -85,11 +94,28 @@ export class TcpProxy implements AsyncDisposable {
     for (const end of pair) end.on('error', drop).on('close', drop);
   }
 
-  #forward(from: Socket, to: Socket): void {
+  #paced(from: Socket): Readable {
+    const bytesPerMs = this.#bytesPerMs;
+    if (bytesPerMs === 0) return from;
+    const paced = new Readable({ read() {} });
+    let waiting = Buffer.alloc(0);
+    from.on('data', (chunk: Buffer) => {
+      waiting = Buffer.concat([waiting, chunk]);
+    });
+    const pace = setInterval(() => {
+      if (waiting.length > 0) paced.push(waiting.subarray(0, 10 * bytesPerMs));
+      waiting = waiting.subarray(10 * bytesPerMs);
+    }, 10);
+    from.on('close', () => clearInterval(pace));
+    return paced;
+  }
+
+  #forward(from: Readable, to: Socket): void {
     // Data that arrives later must not overtake data that is still delayed.
     let last = Promise.resolve();
     let held = 0;
     from.on('data', (chunk) => {
+      this.bytes += chunk.length;
       if (this.#isPartitioned) return;
       if (this.#delayMs === 0 && held === 0) {
         to.write(chunk);

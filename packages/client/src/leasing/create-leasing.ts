@@ -32,7 +32,7 @@ export function createLeasing(
 async function begin(store: Store, calls: KvCalls, start: BytesLike, options: SessionOptions): Promise<Leasing> {
   const { clock, closed } = contextOf(store);
   const owners = keySpace(start);
-  const session = await createSession(store.leases, options);
+  const session = await createSession(store.leases, clock, options);
   const giveUp = () => void session.close().catch(() => undefined);
   const leased = new LeasedKeys<CallOptions>({
     owners,

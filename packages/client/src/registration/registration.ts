@@ -1,6 +1,6 @@
 import { type EventEmitter, once } from 'node:events';
 import type { CallOptions } from '../connection/call-options.ts';
-import { releaseAtEndOfScope } from '../connection/end-of-scope.ts';
+import { awaitRelease, releaseAtEndOfScope } from '../connection/end-of-scope.ts';
 import { withinTimeLimit } from '../connection/time-limit.ts';
 import { backOff, patienceWith, untilAnswered } from '../connection/until-answered.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
@@ -35,7 +35,10 @@ export interface RegistrationEvents {
 export interface Registration extends EventEmitter<RegistrationEvents>, AsyncDisposable {
   /** False from `lost` until `restored`, and after the registration or its client was closed. */
   readonly isRegistered: boolean;
-  /** Deletes the key, unless somebody else has written it since, and stops restoring it. */
+  /**
+   * Deletes the key, unless somebody else has written it since, and stops restoring it. If the cluster does not
+   * respond, it rejects after 5 s or `timeoutMs`, and the key expires.
+   */
   close(options?: CallOptions): Promise<void>;
 }
 
@@ -133,7 +136,8 @@ class KeptRegistration extends Emitter implements Registration {
     refuseUnknown('close', options, 'call');
     this.#closing.abort();
     await this.#keeping;
-    await this.#lease?.revoke(options);
+    if (this.#lease === undefined) return;
+    await awaitRelease(contextOf(this.#store).clock, text(this.#key), options, this.#lease.revoke(options));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -76,7 +76,7 @@ export function holdPlace(
   const attempt = async (signal: AbortSignal | undefined) => {
     const session =
       options.session ??
-      (await createSession(store.leases, { ...route, ttlSeconds, signal }).catch((error: unknown) => {
+      (await createSession(store.leases, context.clock, { ...route, ttlSeconds, signal }).catch((error: unknown) => {
         throw signal?.aborted ? signal.reason : error;
       }));
     const stop = signal === undefined ? session.signal : AbortSignal.any([signal, session.signal]);

@@ -1,4 +1,6 @@
+import type { TimerClock } from '@quorate/client-core';
 import { type CallOptions, callOptionsIn } from '../connection/call-options.ts';
+import { awaitRelease } from '../connection/end-of-scope.ts';
 import type { LeaseLostError } from '../errors/etcd-error.ts';
 import type { Lease, Leases } from '../lease/lease.ts';
 
@@ -25,7 +27,7 @@ export interface Session extends AsyncDisposable {
   readonly lease: Lease;
   /** Fires when the session ends. If the lease was lost, the reason is a {@link LeaseLostError}. */
   readonly signal: AbortSignal;
-  /** Ends the session, and releases all locks and candidacies attached to it. */
+  /** Ends the session, and releases all locks and candidacies attached to it. Waits 5 s unless given `timeoutMs`. */
   close(options?: CallOptions): Promise<void>;
 }
 
@@ -33,12 +35,12 @@ export interface Session extends AsyncDisposable {
 const ttlSecondsDefault = 60;
 
 /** Starts a session with its own lease. */
-export async function createSession(leases: Leases, options: SessionOptions): Promise<Session> {
+export async function createSession(leases: Leases, clock: TimerClock, options: SessionOptions): Promise<Session> {
   const lease = await leases.grant(options.ttlSeconds ?? ttlSecondsDefault, callOptionsIn(options));
   return {
     lease,
     signal: lease.signal,
-    close: (callOptions) => lease.revoke(callOptions),
+    close: (callOptions) => awaitRelease(clock, 'the session', callOptions, lease.revoke(callOptions)),
     [Symbol.asyncDispose]: () => lease[Symbol.asyncDispose](),
   };
 }

@@ -1,4 +1,5 @@
 import { ErrorCode, type Http2Clock, type Http2ServerConnection, type Http2Timer } from '@quorate/http2';
+import { socketBufferBytesMax, transferMsMax } from '@quorate/ports/internal';
 import type { KeepaliveOptions } from '../rpc/server-options.ts';
 
 const defaults = { intervalMs: 7_200_000, timeoutMs: 20_000, clientIntervalMsMin: 5_000 };
@@ -11,7 +12,7 @@ const idleClientIntervalMsMin = 7_200_000;
 
 /**
  * Keepalive of one connection, in both directions. Pings a client that has been silent and closes the connection if it
- * does not answer. Disconnects clients that ping too often (gRPC proposals A8 and A9).
+ * stays silent. Disconnects clients that ping too often (gRPC proposals A8 and A9).
  */
 export class Keepalive {
   readonly #options: Required<KeepaliveOptions>;
@@ -19,7 +20,8 @@ export class Keepalive {
   readonly #clock: Http2Clock;
   #timer: Http2Timer | undefined;
   #bytesReceived = 0;
-  #awaitsAnswer = false;
+  /** Bytes that were sent before the last ping that the client has answered. */
+  #bytesDelivered = 0;
   #lastPingMs = Number.NEGATIVE_INFINITY;
   #strikes = 0;
   /** Number of response frames sent by the time of the client's last ping. */
@@ -69,13 +71,19 @@ export class Keepalive {
       this.#schedule(this.#options.intervalMs, () => this.#check());
       return;
     }
-    this.#awaitsAnswer = true;
+    // The ping waits behind what was sent before it, which a client may read for a long time without a word.
+    const { bytesSent } = this.#connection.stats;
+    const aheadMs = transferMsMax(Math.min(bytesSent - this.#bytesDelivered, socketBufferBytesMax));
+    const isHeard = () => this.#connection.stats.bytesReceived !== bytesReceived;
+    const goOn = () => {
+      this.stop();
+      this.#bytesReceived = this.#connection.stats.bytesReceived;
+      this.#schedule(this.#options.intervalMs, () => this.#check());
+    };
     this.#connection.ping(() => {
-      this.#awaitsAnswer = false;
+      this.#bytesDelivered = bytesSent;
+      goOn();
     });
-    this.#schedule(this.#options.timeoutMs, () => {
-      if (this.#awaitsAnswer) this.#connection.destroy();
-      else this.#schedule(this.#options.intervalMs, () => this.#check());
-    });
+    this.#schedule(this.#options.timeoutMs + aheadMs, () => (isHeard() ? goOn() : this.#connection.destroy()));
   }
 }

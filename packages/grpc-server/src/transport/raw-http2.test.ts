@@ -360,6 +360,23 @@ it('a silent client is pinged, kept while it answers and dropped when it does no
   expect(server.grpc.metrics().openConnections).toBe(1);
 });
 
+it('a client is kept while the ping may still wait behind a large response', async () => {
+  await using server = await start({ keepalive: { intervalMs: 10, timeoutMs: 10 } });
+  const [slow, dead] = [connectTcp(port, '127.0.0.1'), connectTcp(port, '127.0.0.1')];
+  const received: Buffer[] = [];
+  slow.on('error', () => {}).on('data', (chunk: Buffer) => received.push(chunk));
+  slow.write(Buffer.concat([preface, callFrames(1, '/test.Echo/Repeat', Buffer.from('1 60000'))]));
+  await expect.poll(() => [...framesOf(Buffer.concat(received))].some(({ type }) => type === 6)).toBe(true);
+  // A client that was sent nothing is dropped in the meantime.
+  dead
+    .on('error', () => {})
+    .resume()
+    .write(preface);
+  await new Promise((resolve) => dead.on('close', resolve));
+  expect([slow.destroyed, server.grpc.metrics().openConnections]).toEqual([false, 1]);
+  slow.destroy();
+});
+
 it.each([
   { intervalMs: 0, timeoutMs: 20_000 },
   { intervalMs: 1, timeoutMs: 0 },

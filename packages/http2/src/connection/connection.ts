@@ -14,6 +14,7 @@ import { FrameWriter } from './frame-writer.ts';
 import { IncomingFrames } from './incoming-frames.ts';
 import { Output } from './output.ts';
 import { Pings } from './pings.ts';
+import { SlowUpload } from './slow-upload.ts';
 import { Streams } from './streams.ts';
 
 /**
@@ -51,6 +52,7 @@ export abstract class Http2Connection<Stream extends StreamState = StreamState> 
   readonly #pings: Pings;
   readonly #watchdog: Watchdog;
   readonly #writeStall: Stall;
+  readonly #upload: SlowUpload | undefined;
   readonly #count: (name: Http2Counter) => void;
   readonly #isServer: boolean;
   readonly #startedMs: number;
@@ -113,6 +115,7 @@ export abstract class Http2Connection<Stream extends StreamState = StreamState> 
     this.#watchdog = watchdog;
     this.#pings = pings;
     this.#writeStall = new Stall(limits.writeStallTimeoutMs);
+    this.#upload = isServer ? new SlowUpload(clock) : undefined;
     this.writer = writer;
     this.guards = guards;
     this.streams = streams;
@@ -201,6 +204,7 @@ export abstract class Http2Connection<Stream extends StreamState = StreamState> 
       this.#fail(error);
     }
     if (this.#output.blocked && !this.#closed) this.#limitBacklog();
+    else if (this.#upload?.needsSignOfLife(chunk.length, this.#output.bytesSent)) this.ping(() => {});
   }
 
   /**

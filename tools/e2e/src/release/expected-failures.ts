@@ -57,6 +57,7 @@ export const expectedFailures: readonly ExpectedFailure[] = [
     change: '`snapshot save` reported success at a member that was cut off',
   },
   { names: /gates\.test\.ts: a learner serves its status, snapshots/, change: 'Learners serve `MemberList`' },
+  { names: /: .*with endpoints in rotation if all are healthy$/, change: 'A client stays with a member that works' },
 
   // A restore raises the revision.
   {

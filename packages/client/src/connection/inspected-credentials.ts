@@ -1,26 +1,26 @@
-import type { TLSSocket } from 'node:tls';
+import type { Socket } from 'node:net';
 import { ChannelCredentials } from '@grpc/grpc-js';
 
 type CreateConnector = ChannelCredentials['_createSecureConnector'];
 type SecureConnector = ReturnType<CreateConnector>;
 
 /**
- * Adds a check to credentials that accept any server. It runs when the TLS handshake is complete, before grpc-js sends
- * anything. With the public options of grpc-js, a server that OpenSSL refuses could only be accepted unchecked.
+ * Shows each new connection to a function, when the TLS handshake is complete and before grpc-js sends anything. With
+ * the public options of grpc-js, a server that OpenSSL refuses could only be accepted unchecked.
  */
-export class VerifiedCredentials extends ChannelCredentials {
-  readonly #unverified: ChannelCredentials;
-  readonly #problemOf: (socket: TLSSocket) => Error | undefined;
+export class InspectedCredentials extends ChannelCredentials {
+  readonly #inner: ChannelCredentials;
+  readonly #problemOf: (socket: Socket) => Error | undefined;
 
   /** @param problemOf returns the reason for refusing the server, if there is one */
-  constructor(unverified: ChannelCredentials, problemOf: (socket: TLSSocket) => Error | undefined) {
+  constructor(inner: ChannelCredentials, problemOf: (socket: Socket) => Error | undefined) {
     super();
-    this.#unverified = unverified;
+    this.#inner = inner;
     this.#problemOf = problemOf;
   }
 
   override _isSecure(): boolean {
-    return true;
+    return this.#inner._isSecure();
   }
 
   override _equals(other: ChannelCredentials): boolean {
@@ -28,11 +28,11 @@ export class VerifiedCredentials extends ChannelCredentials {
   }
 
   override _createSecureConnector(...args: Parameters<CreateConnector>): SecureConnector {
-    const connector = this.#unverified._createSecureConnector(...args);
+    const connector = this.#inner._createSecureConnector(...args);
     return {
       connect: async (socket) => {
         const connected = await connector.connect(socket);
-        const problem = this.#problemOf(connected.socket as TLSSocket);
+        const problem = this.#problemOf(connected.socket);
         if (problem === undefined) return connected;
         connected.socket.destroy();
         // grpc-js adds the name of the error's class to the message, and drops that of `Error`.
