@@ -58,6 +58,16 @@ it('saves from a member that is up to date, and deletes nothing for the snapshot
   expect(await client.maintenance.snapshot({ allowStale: true }).next()).toMatchObject({ done: false });
 });
 
+it('says why it cannot connect if the flags for TLS are forgotten', async () => {
+  await using member = await MemberProcess.single({ scheme: 'https', flags: ['--auto-tls'] });
+  const lines = [member.endpoint, member.endpoint.replace('https://', '')].flatMap((endpoint) =>
+    ['', ' --allow-stale'].map((flag) => `--endpoints ${endpoint} snapshot save ${member.folder}/db${flag}`),
+  );
+  for (const { code, stderr } of await Promise.all(lines.map(ctl))) {
+    expect([code, stderr]).toEqual([5, expect.stringMatching(/--cacert|TLS/)]);
+  }
+});
+
 it('a proxy takes the snapshot from a member that is up to date', async () => {
   await using network = new PeerNetwork();
   await using cluster = await Cluster.start([{}, {}, {}], network);

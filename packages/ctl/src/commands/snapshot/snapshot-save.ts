@@ -14,7 +14,7 @@ import { diskReason, fileFailure } from './file-failure.ts';
 /** A file takes a little more of its disk than its length. */
 const roomFactor = 1.02;
 
-/** `snapshot save <filename>`: has no time limit unless `--command-timeout` was given. */
+/** `snapshot save <filename>`: only connecting has a time limit, unless `--command-timeout` was given. */
 export async function snapshotSave(context: CommandContext): Promise<void> {
   const { args, flags, io } = context;
   const [name] = args;
@@ -50,8 +50,9 @@ export async function snapshotSave(context: CommandContext): Promise<void> {
   let totalBytes: number | undefined;
   async function* blobs(): AsyncGenerator<Uint8Array, void, undefined> {
     const method = services['etcdserverpb.Maintenance'].Snapshot;
-    const endpoint = allowsStale ? undefined : await currentEndpoint(context, cluster, timeoutMs);
-    const connectTimeoutMs = endpoint === undefined ? undefined : flags.milliseconds('command-timeout');
+    const connectTimeoutMs = flags.milliseconds('command-timeout');
+    await cluster.dial(connectTimeoutMs);
+    const endpoint = allowsStale ? undefined : await currentEndpoint(context, cluster);
     const options = { signal: io.interrupted, timeoutMs, connectTimeoutMs, endpoint };
     for await (const message of cluster.messages(method, SnapshotRequest.create(), options)) {
       if (totalBytes === undefined) {
@@ -76,8 +77,7 @@ export async function snapshotSave(context: CommandContext): Promise<void> {
 }
 
 /** The refusal names the flag in its message, because `etcdctl` shows no hints. */
-async function currentEndpoint(context: CommandContext, cluster: Cluster, dialTimeoutMs?: number): Promise<string> {
-  await cluster.dial(dialTimeoutMs ?? Number.POSITIVE_INFINITY);
+async function currentEndpoint(context: CommandContext, cluster: Cluster): Promise<string> {
   return cluster.currentEndpoint().catch((error) => {
     if (!mayBeStale(error)) throw explainError(error, context);
     const why = error.code === 'timeout' ? 'no quorum has confirmed it in time' : serverText(error);
