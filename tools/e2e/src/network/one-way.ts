@@ -8,9 +8,11 @@ export interface LinkRule {
   readonly delayMs?: readonly [number, number];
   /** Limits the bandwidth. */
   readonly bytesPerSecond?: number;
+  /** How much the link accepts before it blocks the sender, in bytes. */
+  readonly bufferBytes?: number;
 }
 
-/** How much a link buffers before it blocks the sender, in bytes. The kernel's buffers come on top. */
+/** How much a link buffers by default, in bytes. The kernel's buffers come on top. */
 const heldBytesMax = 256 * 1024;
 
 type Piece = { readonly bytes: Buffer; readonly dueMs: number } | { readonly end: 'finished' | 'broken' };
@@ -64,7 +66,7 @@ export class OneWay {
     const sent = bytesPerSecond === undefined ? 0 : (bytes.length / bytesPerSecond) * 1000;
     this.#lastDueMs = Math.max(delayed, this.#lastDueMs + sent, nowMs + sent);
     this.#heldBytes += bytes.length;
-    if (this.#heldBytes > heldBytesMax) this.#from.pause();
+    if (this.#heldBytes > (this.#rule.bufferBytes ?? heldBytesMax)) this.#from.pause();
     this.#hold({ bytes, dueMs: this.#lastDueMs });
   }
 
@@ -86,7 +88,7 @@ export class OneWay {
           return;
         }
         this.#heldBytes -= piece.bytes.length;
-        if (this.#heldBytes <= heldBytesMax) this.#from.resume();
+        if (this.#heldBytes <= (this.#rule.bufferBytes ?? heldBytesMax)) this.#from.resume();
         if (!this.#to.write(piece.bytes)) this.#isDraining = true;
       } else if (piece.end === 'finished') this.#to.end();
       else this.#to.resetAndDestroy();

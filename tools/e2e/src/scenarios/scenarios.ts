@@ -7,6 +7,7 @@ import { disks } from './topics/disks.ts';
 import { filesAndSettings } from './topics/files-and-settings.ts';
 import { heldVersion } from './topics/held-version.ts';
 import { leases } from './topics/leases.ts';
+import { links } from './topics/links.ts';
 import { nameServers } from './topics/name-servers.ts';
 import { names } from './topics/names.ts';
 import { networks } from './topics/networks.ts';
@@ -48,6 +49,7 @@ export const scenarios: readonly Scenario[] = [
   ...newAddresses,
   ...filesAndSettings,
   ...networks,
+  ...links,
   ...disks,
   ...leases,
   ...surroundings,

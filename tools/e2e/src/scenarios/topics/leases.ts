@@ -18,7 +18,7 @@ const roundTripMs = 150;
 const holdMs = 12_000;
 
 /** Also fetches etcd, which cannot be done from within a scenario. */
-const hasEtcd = `'${process.execPath}' --conditions=@quorate/source --eval "require('${fileURLToPath(import.meta.resolve('@quorate/real-etcd'))}').realEtcdProgram('etcd', '3.7')"`;
+export const hasEtcd: string = `'${process.execPath}' --conditions=@quorate/source --eval "require('${fileURLToPath(import.meta.resolve('@quorate/real-etcd'))}').realEtcdProgram('etcd', '3.7')"`;
 
 /** Hands leadership to a member. */
 export async function lead(member: MemberProcess, members: readonly MemberProcess[]): Promise<void> {
@@ -48,7 +48,7 @@ async function keepAtDistance(members: readonly MemberProcess[]): Promise<void> 
   await holders.expectAliveAt(leader);
 }
 
-function etcdMember(world: World): Promise<MemberProcess> {
+export function etcdMember(world: World): Promise<MemberProcess> {
   return world.member({ kind: 'etcd', program: [realEtcdProgram('etcd', '3.7')] });
 }
 
