@@ -7,6 +7,7 @@ packages:
 # The npm package `node` ships the pinned Node 26 binary; nothing else needs to run code at install.
 allowBuilds:
   node: true
+  pnpm: false
   protobufjs: false
 pmOnFail: ignore
 # dependency-cruiser reads TypeScript through the compiler's API, which TypeScript 7 does not publish yet.
@@ -24,8 +25,10 @@ publicHoistPattern:
   - "@changesets/cli"
   - dependency-cruiser
   - node
+  - pnpm
   - publint
   - rolldown
+  - turbo
   - vitest
 # The root's packages of ours are what `scripts/installable.mjs` builds for an installation from git. Here they are sources.
 overrides:

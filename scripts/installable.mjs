@@ -4,7 +4,14 @@
 
 import { cpSync, existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
-import { ensureBuilt, ensureInstalled, isInstalling, publishedFolders, publishedPackages, root } from './workspace.mjs';
+import {
+  buildPublished,
+  ensureInstalled,
+  isInstalling,
+  publishedFolders,
+  publishedPackages,
+  root,
+} from './workspace.mjs';
 
 const folder = join(root, 'dist');
 const packages = join(folder, 'node_modules');
@@ -68,7 +75,7 @@ function replaceGlobalLink() {
 if (!isInstalling()) {
   replaceGlobalLink();
   ensureInstalled(publishedFolders);
-  ensureBuilt(publishedFolders);
+  buildPublished();
   rmSync(folder, { recursive: true, force: true });
   const all = publishedPackages();
   // What the server loads only if it is installed is larger than everything else.

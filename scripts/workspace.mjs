@@ -3,7 +3,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { commitOf, stampCommit } from './commit.mjs';
@@ -50,19 +50,24 @@ export function run(program, args) {
   if (status !== 0) process.exit(status);
 }
 
-/** Runs pnpm without showing its output. If it fails, prints all of the output to standard error and exits. */
-function quietPnpm(what, args) {
-  console.error(`quorate: ${what}`);
-  const result = spawnSync('npx', ['-y', pnpmPackage, ...args], {
+/** Returns a program's output. If it fails, prints all of that to standard error and exits. */
+function quietly(program, args) {
+  const result = spawnSync(program, args, {
     cwd: root,
     // TypeScript's compiler is a Go program, which is faster if it collects garbage less often.
     env: { ...scriptEnvironment(), GOGC: '400', [installingVariable]: '1' },
     encoding: 'utf8',
+    maxBuffer: Number.POSITIVE_INFINITY,
   });
   if (result.error) throw result.error;
-  if (result.status === 0) return;
+  if (result.status === 0) return result.stdout;
   process.stderr.write(result.stdout + result.stderr);
   process.exit(result.status ?? 1);
+}
+
+function quietPnpm(what, args) {
+  console.error(`quorate: ${what}`);
+  quietly('npx', ['-y', pnpmPackage, ...args]);
 }
 
 /**
@@ -105,34 +110,6 @@ function installFingerprint() {
   return hash.digest('hex');
 }
 
-function addSources(hash, folder) {
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
-    const path = join(folder, entry.name);
-    if (entry.isDirectory()) {
-      addSources(hash, path);
-    } else {
-      const { size, mtimeMs } = statSync(path);
-      hash.update(`${path}:${size}:${mtimeMs};`);
-    }
-  }
-}
-
-/** What each package is built from, by the package's name. */
-function buildFingerprints(folders) {
-  const shared = ['tsconfig.base.json', 'pnpm-lock.yaml'].map((name) => readFileSync(join(root, name)));
-  const fingerprints = packageFolders(folders).map((folder) => {
-    const hash = createHash('sha256');
-    for (const content of shared) hash.update(content);
-    const manifest = readFileSync(join(folder, 'package.json'));
-    hash.update(manifest);
-    if (existsSync(join(folder, 'src'))) addSources(hash, join(folder, 'src'));
-    // Rebuild if someone has deleted the build output.
-    hash.update(existsSync(join(folder, 'dist')) ? 'built' : 'missing');
-    return [JSON.parse(manifest).name, hash.digest('hex')];
-  });
-  return Object.fromEntries(fingerprints);
-}
-
 /** Whether this process runs within `ensureInstalled` of another. */
 export function isInstalling() {
   return process.env[installingVariable] !== undefined;
@@ -150,18 +127,22 @@ export function ensureInstalled(folders = memberFolders) {
 }
 
 /** Builds what is out of date, and tells the server its commit. */
-export function ensureBuilt(folders = memberFolders) {
-  buildChanged(folders);
+export function ensureBuilt() {
+  const { tasks } = JSON.parse(quietly('turbo', ['run', 'build', '--dry=json']));
+  const builds = tasks.filter(({ command }) => command !== '<NONEXISTENT>');
+  const hashes = builds.map(({ hash }) => hash).join('\n');
+  // Even with nothing to build, turbo would undo the commit's mark, in files from which a member may be starting.
+  if (readStamp('built') !== hashes || !builds.every(({ directory }) => existsSync(join(root, directory, 'dist')))) {
+    console.error('quorate: building');
+    setStamp('built', '');
+    quietly('turbo', ['run', 'build', '--output-logs=errors-only']);
+    setStamp('built', hashes);
+  }
   stampCommit(join(root, 'apps/server/dist'), commitOf(root));
 }
 
-/** Builds the packages whose sources have changed since the last build, and those that depend on them. */
-function buildChanged(folders) {
-  const built = JSON.parse(readStamp('built-packages') ?? '{}');
-  const changed = Object.entries(buildFingerprints(folders)).filter(([name, it]) => built[name] !== it);
-  if (changed.length === 0) return;
-  const others = memberFolders.filter((folder) => !folders.includes(folder));
-  const filters = [...changed.map(([name]) => `...${name}`), ...others.map((folder) => `!./${folder}/*`)];
-  quietPnpm('building', ['--recursive', ...filters.map((it) => `--filter=${it}`), 'run', '--if-present', 'build']);
-  setStamp('built-packages', JSON.stringify({ ...built, ...buildFingerprints(folders) }));
+/** The same for an installation from git, which has no tools besides pnpm, and nothing in a cache. */
+export function buildPublished() {
+  quietPnpm('building', [...publishedFolders.map((folder) => `--filter=./${folder}/*`), 'run', 'build']);
+  stampCommit(join(root, 'apps/server/dist'), commitOf(root));
 }

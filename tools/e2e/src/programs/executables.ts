@@ -15,7 +15,7 @@ export function builtExecutables(): string {
   const parts = readdirSync(inRepository('scripts/executable')).map((name) => `scripts/executable/${name}`);
   const scripts = ['scripts/executables.mjs', 'scripts/light-http.mjs', ...parts];
   // What `npm run build` has built from, and the commit.
-  const inputs = ['node_modules/.quorate/built-packages', 'apps/server/dist/version.js', ...scripts];
+  const inputs = ['node_modules/.quorate/built', 'apps/server/dist/version.js', ...scripts];
   const hash = createHash('sha256');
   for (const path of inputs) hash.update(readFileSync(inRepository(path)));
   const name = hash.digest('hex').slice(0, 16);
