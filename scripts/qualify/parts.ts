@@ -63,10 +63,10 @@ const beyondCi = [
   ...['documents', 'backup-story', 'console-backups', 'writers', 'terminal', 'log-lines', 'profiles'],
   ...['compare-plain', 'compare-etcdutl', 'compare-flag-positions', 'chain/real-etcd', 'mixed', 'shadow'],
   ...['applications', 'backup-days', 'proxy-workload', 'torture', 'network-faults', 'proxies', 'unix-sockets'],
-  'member-names',
+  ...['member-names', 'earlier-programs'],
 ];
 
-/** The rest of `.ci/run`. The verdict runs the newest release's tests and the first seeds later, with all others. */
+/** The rest of `.ci/run`. The verdict runs the first seeds later, with all others. */
 export const ci: readonly Stage[] = [long(19, ...beyondCi), users(firstSeeds)];
 
 const withRarePaths = ['agreement', 'cluster-failures', 'held-version'];
@@ -83,12 +83,12 @@ const calm: Stage = [
 ];
 
 /**
- * The first two lanes get about one processor each. The earlier releases' tests are the least patient, so parts that
- * mostly wait run beside them. Both lanes end with a part that can use what the other leaves.
+ * The first two lanes get about one processor each. Parts that mostly wait run beside them.
+ * Both lanes end with a part that can use what the other leaves.
  */
 const shared: Stage = [
   [
-    { name: 'earlier-releases', minutes: 16, command: many(tests('earlier-programs.long')) },
+    { name: 'earlier-releases', minutes: 8, command: tests('earlier-programs.long') },
     { name: 'costliest', minutes: 9, command: many(tests(...files(costliest))) },
     { name: 'kubernetes-events', minutes: 2, command: 'tools/e2e/kubernetes.sh events' },
     { name: 'kubernetes-split', minutes: 2, command: 'tools/e2e/kubernetes.sh split' },

@@ -1,69 +1,105 @@
-import { dirname } from 'node:path';
+import { execFile, execFileSync } from 'node:child_process';
+import * as fs from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { promisify } from 'node:util';
 import { startTestServer } from '@quorate/client/testing';
-import { realEtcdProgram } from '@quorate/real-etcd';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { hasManyCases } from './programs/cases.ts';
-import { EarlierTests, type Failures, type Version } from './release/earlier-tests.ts';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { inRepository } from './programs/repository.ts';
+import { deliberateBreaks } from './release/deliberate-breaks.ts';
 import { asModule, examplesIn } from './release/examples.ts';
-import { expectedFailures } from './release/expected-failures.ts';
 
-/** Newest first. */
-const releases = ['c0e56734', '087f732f', 'bbbc766a', '890d8e86', '9b6601cf', 'e42e6d45', '861e032d'];
+/** 0.4.0. What its manual shows must work with today's build. */
+const release = 'e5d5cd8a';
+const timeout = 30 * 60_000;
+let folder: string;
+let documents: string[];
 
-/** The first version of the client that others wrote programs for, by its README. */
-const firstClient = '6a0c57c7e34a1bed96d0e68a22e5fd45e8ccab41';
+const textOf = (path: string) => (fs.existsSync(path) ? fs.readFileSync(path, 'utf8') : '');
+const breaksOf = (kind: string) =>
+  deliberateBreaks.map(({ name }) => name).filter((name) => name.includes(`: ${kind} `));
 
-const minutes = 60_000;
-const seen: Version[] = [];
-const happened = new Set<RegExp>();
+/** Resolves with the output of a program that fails, and otherwise with undefined. */
+const failureOf = (words: string[], cwd = folder) =>
+  promisify(execFile)(process.execPath, words, { cwd, timeout: timeout / 2, maxBuffer: 2 ** 28 }).then(
+    () => undefined,
+    ({ stdout, stderr }) => `${stdout}${stderr}`,
+  );
 
-function unexpected(failures: Failures): readonly string[] {
-  return [...failures].flatMap(([name, reason]) => {
-    const expected = expectedFailures.filter(({ names }) => names.test(name));
-    for (const { names } of expected) happened.add(names);
-    return expected.length > 0 ? [] : [`${name}: ${reason.slice(0, 1000)}`];
-  });
-}
-
-describe.each(hasManyCases ? releases : releases.slice(0, 2))('release %s', { timeout: 60 * minutes }, (release) => {
-  let earlier: EarlierTests;
-  beforeAll(() => {
-    earlier = new EarlierTests(release);
-    return () => earlier[Symbol.dispose]();
-  });
-
-  it('has tests that pass with the build of today', async () => {
-    const files = earlier.tests(seen);
-    console.log(`${release} has ${files.length} files of tests to run`);
-    const path = `${dirname(realEtcdProgram('etcdctl', '3.5'))}:${process.env.PATH}`;
-    const failures = await earlier.failuresOfTests(files, { PATH: path, QUORATE_CLIENT_SERVERS: 'quorate' });
-    expect(unexpected(failures)).toEqual([]);
-  });
-
-  if (hasManyCases) {
-    it('has documents whose commands work with the build of today', async () => {
-      expect(unexpected(await earlier.failuresOfDocuments(earlier.documents(seen)))).toEqual([]);
-    });
+beforeAll(() => {
+  // Inside the repository, so that its tools are found.
+  fs.mkdirSync(inRepository('build'), { recursive: true });
+  folder = fs.mkdtempSync(inRepository('build/earlier-programs-'));
+  const archive = join(folder, 'archive.tar');
+  execFileSync('git', ['archive', '--output', archive, release, '*.md', 'examples'], { cwd: inRepository('.') });
+  execFileSync('tar', ['-xf', archive], { cwd: folder });
+  documents = fs.globSync(['README.md', 'docs/*.md', '{{packages,apps}/*,deploy,examples}/README.md'], { cwd: folder });
+  fs.writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
+  for (const manifest of fs.globSync(inRepository('{packages,apps}/*/package.json'))) {
+    const link = join(folder, 'node_modules', JSON.parse(textOf(manifest)).name);
+    fs.mkdirSync(dirname(link), { recursive: true });
+    fs.symlinkSync(dirname(manifest), link);
   }
 });
 
-if (hasManyCases) {
-  it('each expected failure has happened', () => {
-    expect(expectedFailures.filter(({ names, skips }) => !skips && !happened.has(names))).toEqual([]);
-  });
-}
+afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
 
-it(
-  'the examples in the first README of the client run',
-  async () => {
-    using first = new EarlierTests(firstClient);
-    await using server = await startTestServer();
-    const failures: string[] = [];
-    for (const example of examplesIn(first.text('packages/client/README.md'))) {
-      const output = await first.failureOf(asModule(example, server.endpoint));
-      if (output !== undefined) failures.push(`${example.name}: ${output}`);
-    }
-    expect(failures).toEqual([]);
-  },
-  5 * minutes,
-);
+it('a changelog or a waiting changeset explains each deliberate break', () => {
+  const text = fs.globSync(inRepository('{{apps,packages}/*/CHANGELOG,.changeset/*}.md')).map(textOf).join(' ');
+  expect(deliberateBreaks.filter(({ change }) => !text.replaceAll(/\s+/g, ' ').includes(change))).toEqual([]);
+});
+
+it('the commands of its documents work', { timeout }, async () => {
+  const stepsOf = (path: string) =>
+    textOf(path)
+      .match(/^```.*?^```$|^<!--.*?-->/gms)
+      ?.join() ?? '';
+  // Today's documents have their own test.
+  const changed = documents.filter((file) => {
+    const steps = stepsOf(join(folder, file));
+    return steps.includes('```sh') && steps !== stepsOf(inRepository(file));
+  });
+  const within = relative(inRepository('.'), folder);
+  const main = ['--conditions=@quorate/source', inRepository('tools/documents/src/main.ts')];
+  const output =
+    changed.length === 0 ? undefined : await failureOf([...main, ...changed.map((file) => join(within, file))]);
+  const failed = [...(output ?? '').matchAll(/^FAILED: [^/]+\/[^/]+\/(\S+\.md).*?: (line \d+)?/gm)];
+  const names = new Set(failed.map(([, file, line]) => `${file}: ${line}`));
+  expect([...names].sort(), output).toEqual(breaksOf('line').sort());
+  expect(output === undefined, output).toBe(names.size === 0);
+});
+
+it('the examples of its READMEs compile, and those of the client and of raft run', { timeout }, async () => {
+  await using server = await startTestServer();
+  const examples = documents
+    .filter((file) => file.endsWith('README.md'))
+    .flatMap((file) => examplesIn(textOf(join(folder, file))).map((example, at) => ({ file, example, at })))
+    .map(({ file, example, at }) => {
+      const path = join(dirname(file), `example-${at + 1}.ts`);
+      fs.writeFileSync(join(folder, path), asModule(example, server.endpoint));
+      return { name: `${file}: example ${at + 1}`, path };
+    });
+  expect(examples.length).toBeGreaterThan(30);
+  const flags = '--ignoreConfig --noEmit --strict --skipLibCheck --module nodenext --target esnext --types node'.split(
+    ' ',
+  );
+  const errors = await failureOf([
+    inRepository('node_modules/typescript/bin/tsc'),
+    ...flags,
+    ...examples.map(({ path }) => path),
+  ]);
+  const failures = new Map(
+    examples.filter(({ path }) => errors?.includes(`${path}(`)).map(({ name }) => [name, errors]),
+  );
+  expect(errors === undefined, errors).toBe(failures.size === 0);
+  for (const { name, path } of examples.filter((each) => /^packages\/(client|raft)\//.test(each.path))) {
+    // A service runs until it is stopped.
+    const failure = textOf(join(folder, path)).includes("'SIGTERM'") ? undefined : await failureOf([path]);
+    if (failure !== undefined) failures.set(name, failure);
+  }
+  expect([...failures.keys()].sort(), [...new Set(failures.values())].join('\n')).toEqual(breaksOf('example').sort());
+});
+
+it('its examples work', { timeout }, async () => {
+  const vitest = inRepository('node_modules/vitest/vitest.mjs');
+  expect(await failureOf([vitest, 'run'], join(folder, 'examples'))).toBeUndefined();
+});

@@ -1,0 +1,8 @@
+interface DeliberateBreak {
+  /** The command or example of the last release that fails, as `FILE: line N` or `FILE: example N`. */
+  readonly name: string;
+  /** Why, in the words of a changelog or a waiting changeset. */
+  readonly change: string;
+}
+
+export const deliberateBreaks: readonly DeliberateBreak[] = [];
