@@ -900,9 +900,6 @@ importers:
       '@quorate/server':
         specifier: workspace:*
         version: link:../../apps/server
-      diff:
-        specifier: 8.0.2
-        version: 8.0.2
       typescript:
         specifier: 6.0.3
         version: 6.0.3
@@ -2325,10 +2322,6 @@ packages:
   detect-libc@2.1.2:
     resolution: {integrity: sha512-Btj2BOOO83o3WyH59e8MgXsxEQVcarkUOpEYrubB0urwnN10yQ364rsiByU11nZlqWYZm05i/of7io4mzihBtQ==}
     engines: {node: '>=8'}
-
-  diff@8.0.2:
-    resolution: {integrity: sha512-sSuxWU5j5SR9QQji/o2qMvqRNYRDOcBTgsJ/DeCf4iSN4gW+gNMXM7wFIP+fdXZxoNiAnHUTGjCr+TSWXdRDKg==}
-    engines: {node: '>=0.3.1'}
 
   diff@8.0.4:
     resolution: {integrity: sha512-DPi0FmjiSU5EvQV0++GFDOJ9ASQUVFh5kD+OzOnYdi7n3Wpm9hWWGfB/O2blfHcMVTL5WkQXSnRiK9makhrcnw==}
@@ -4323,8 +4316,6 @@ snapshots:
       watskeburt: 6.0.0
 
   detect-libc@2.1.2: {}
-
-  diff@8.0.2: {}
 
   diff@8.0.4: {}
 

@@ -1,1 +1,1 @@
-export { databaseWorks, programWorks } from './program-works.ts';
+export { programWorks } from './program-works.ts';

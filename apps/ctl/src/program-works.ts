@@ -1,4 +1,4 @@
-import type { DatabaseWorks, ProgramWorks } from '@quorate/ctl';
+import type { ProgramWorks } from '@quorate/ctl';
 
 /** The commands for database files, backups and the web console. Each is loaded when it is called. */
 export const programWorks: ProgramWorks = {
@@ -24,11 +24,4 @@ export const programWorks: ProgramWorks = {
     remove: async () => (await import('./backup/remove.ts')).removeBackups,
     run: async () => (await import('./backup/run.ts')).runBackups,
   },
-};
-
-/** @deprecated Use `programWorks`, which has the web console too. */
-export const databaseWorks: DatabaseWorks = {
-  defrag: programWorks.defrag,
-  hashKv: programWorks.hashKv,
-  migrate: programWorks.migrate,
 };

@@ -18,8 +18,7 @@ export type { AskOthers, TargetReport } from './writer/target-sharing.ts';
 
 // What a target contains.
 
-export { type Catalog as ListedCatalog, type Check, readCatalogs } from './catalog/catalog.ts';
-export type { Catalog, Changes, Copy } from './catalog/earlier-shapes.ts';
+export { type Catalog, type Check, readCatalogs } from './catalog/catalog.ts';
 export type { ChangesRange, Timeline as History } from './catalog/names.ts';
 export { reachableSpans, type Span, timeText } from './catalog/spans.ts';
 export { EntryBlocks, type EntryKind, entryKind } from './object/entry.ts';

@@ -6,9 +6,8 @@ export type { Call, Responder, StreamCall } from './rpc/call.ts';
 export { CallMetrics, type MethodMetrics } from './rpc/call-metrics.ts';
 export { streaming, unary } from './rpc/define-method.ts';
 export { HealthService } from './rpc/health-service.ts';
-export type { UnaryInterceptor } from './rpc/interceptors.ts';
 export type { Answer, AnyMethod, MessageDecoder, StreamingMethod, StreamReceiver, UnaryMethod } from './rpc/method.ts';
-export type { CallObserver, CallOutcome, GrpcServerOptions, SlowCall } from './rpc/server-options.ts';
+export type { CallObserver, GrpcServerOptions, SlowCall } from './rpc/server-options.ts';
 export { isRpcError, RpcError } from './status/rpc-error.ts';
 export { StatusCode, statusCodeNames } from './status/status-code.ts';
 export { GrpcServer, type ServerMetrics } from './transport/grpc-server.ts';
@@ -65,5 +64,3 @@ export { ReceiveBuffer } from './message/receive-buffer.ts';
 export { decodeStatusMessage } from './status/status-message.ts';
 
 // For programs written for earlier releases.
-
-export { AdmissionQueue, ClientTurns, type MemberState, receiveMemory } from './earlier-names.ts';

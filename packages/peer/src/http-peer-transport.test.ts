@@ -317,10 +317,9 @@ describe('a reader that does not read', () => {
   });
 });
 
-it('an observer is told of round trips, and a listener has no limits unless they are set', async () => {
-  const seen: bigint[] = [];
+it('round trips are counted, and a listener has no limits unless they are set', async () => {
   const clock = new VirtualClock();
-  await using a = await TestPeer.start(1n, { clock, observer: { roundTrip: (peerId) => seen.push(peerId) } });
+  await using a = await TestPeer.start(1n, { clock });
   const { transport } = a;
   const listener = peerRequestListener({ transport, requests: {} as never, logger: a.logger, now: () => new Date(0) });
   const server = createServer(listener).listen(0, '127.0.0.1');
@@ -328,15 +327,15 @@ it('an observer is told of round trips, and a listener has no limits unless they
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   transport.addPeer(2n, [url]);
   const probes = setInterval(() => clock.advance(1_000), 5);
-  await until(() => seen.length > 0, 'a probe');
+  await until(
+    () =>
+      transport
+        .counters()
+        .get(2n)
+        ?.roundTrips.counts.some((count) => count > 0) === true,
+    'a probe',
+  );
   clearInterval(probes);
-  expect(seen[0]).toBe(2n);
-  expect(
-    transport
-      .counters()
-      .get(2n)
-      ?.roundTrips.counts.some((count) => count > 0),
-  ).toBe(true);
   const body = RaftMessage.encode(append(3n, 1n, 1));
   const headers = {
     'x-server-from': '3',

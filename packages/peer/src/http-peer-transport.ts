@@ -16,7 +16,6 @@ import {
 import { PeerRequestError } from './listener/peer-requests.ts';
 import type { PeerCounters } from './peer-counters.ts';
 import { isBetweenMembers } from './peer-messages.ts';
-import { observePeer, type PeerObserver } from './peer-observer.ts';
 import { RemotePeer, type RemotePeerOptions } from './remote-peer.ts';
 import type { StreamKind } from './stream/stream-kind.ts';
 
@@ -42,8 +41,6 @@ export interface HttpPeerTransportOptions {
    * @internal
    */
   readonly adviceForOutdated?: (version: string, wanted: string) => string;
-  /** @deprecated Read the histograms of `counters()`. */
-  readonly observer?: PeerObserver;
 }
 
 /** etcd's timeout, in milliseconds. The writer of an idle stream sends three signs of life in this time. */
@@ -268,7 +265,6 @@ export class HttpPeerTransport {
     const usual = { identity, http: this.http, clock, logger, failpoints, readTimeoutMs, writeTimeoutMs };
     const refusal = (headers: IncomingHttpHeaders) => this.#refusal(peerId, headers);
     const peer = new RemotePeer({ peerId, urls, handler, refusal, ...usual, ...special });
-    if (this.#options.observer) observePeer(peerId, peer.counters, this.#options.observer);
     return peer;
   }
 }

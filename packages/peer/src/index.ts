@@ -16,7 +16,6 @@ export {
 } from './listener/peer-requests.ts';
 export type { PeerCounters } from './peer-counters.ts';
 export { PeerError, type PeerErrorCode } from './peer-error.ts';
-export type { PeerObserver } from './peer-observer.ts';
 
 // Interfaces that the member implements.
 

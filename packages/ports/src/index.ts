@@ -9,7 +9,6 @@ export { Listeners } from './listeners.ts';
 export type { LogFields, Logger } from './logger.ts';
 export { silentLogger } from './logger.ts';
 export { listenToMarks, mark } from './mark.ts';
-export { parseUrl, type UrlParts } from './parse-url.ts';
 export { Periodic } from './periodic.ts';
 export type { Random } from './random.ts';
 export { RepeatedWarning } from './repeated-warning.ts';

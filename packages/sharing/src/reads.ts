@@ -16,14 +16,10 @@ const stepBytes = 4 * 1024 ** 2;
 
 /** What all responses of a member share. */
 interface AnswerMemory {
-  /** @deprecated Not used. */
-  readonly turns: Turns;
   readonly answers: Budget;
   readonly unread: UnreadAnswers;
   /** The most that one answer may take, in bytes. */
   readonly answerBytesMax: number;
-  /** @deprecated Not used. */
-  readonly growingAnswers?: Budget;
   /** Called whenever an answer has grown by a few megabytes. */
   readonly onGrowth?: (() => void) | undefined;
 }

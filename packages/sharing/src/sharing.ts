@@ -80,11 +80,6 @@ export class Sharing {
     follower();
   }
 
-  /** @deprecated Use `answers`. */
-  get growingAnswers(): Budget {
-    return this.answers;
-  }
-
   /** The most that one answer may take, in bytes. It leaves room for the reads that wait meanwhile. */
   get answerBytesMax(): number {
     const bytes = Math.min(this.answers.bytesMax, this.clients.bytesMax);

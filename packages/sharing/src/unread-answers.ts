@@ -71,11 +71,6 @@ export class UnreadAnswers {
     this.#look(false);
   }
 
-  /** @deprecated Use a timer of the clock. */
-  pause(ms: number): Promise<void> {
-    return new Promise((resolve) => this.#setTimer(ms, resolve));
-  }
-
   #schedule(): void {
     this.#timer ??= this.#setTimer(periodMs, () => {
       this.#timer = undefined;

@@ -32,7 +32,6 @@ export {
   memberIdFromPeerUrls,
 } from './cluster/cluster-member.ts';
 export { decodeConfState, encodeConfState } from './cluster/conf-state-json.ts';
-export { encodeMemberJson, formatId } from './cluster/earlier-names.ts';
 export { type FoundingLog, foundingLog } from './cluster/founding-log.ts';
 export { parseInitialCluster } from './cluster/initial-cluster.ts';
 export {

@@ -1,10 +1,10 @@
-import type { ListedCatalog } from '@quorate/backup';
+import type { Catalog } from '@quorate/backup';
 import { expect, it } from 'vitest';
 import { answerTo } from './base.ts';
 
 it("does not take a clone's new timeline for the one that --make-default has asked for", () => {
   const timeline = (id: string, ...notes: string[]) =>
-    ({ history: { clusterId: 'c', id }, notes }) as unknown as ListedCatalog;
+    ({ history: { clusterId: 'c', id }, notes }) as unknown as Catalog;
   const [asked, own, clone] = [timeline('1-aaaaaaaa'), timeline('2-bbbbbbbb'), timeline('3-cccccccc')];
   const answered = timeline('1-aaaaaaaa', 'c/1-aaaaaaaa/notes/chosen-bbbbbbbb');
   expect(answerTo(asked.history, [asked], [clone, asked])).toBeUndefined();

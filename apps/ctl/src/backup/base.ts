@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { type BackupTarget, type ListedCatalog, readCatalogs, timeText, zstd } from '@quorate/backup';
+import { type BackupTarget, type Catalog, readCatalogs, timeText, zstd } from '@quorate/backup';
 import {
   chosenNoteName,
   currentClusters,
@@ -61,7 +61,7 @@ export function takeBaseBackup(context: CommandContext): Promise<void> {
 async function makeDefault(
   { io }: CommandContext,
   target: BackupTarget,
-  before: readonly ListedCatalog[],
+  before: readonly Catalog[],
   timeline: string,
 ): Promise<void> {
   const { history } = before.find((each) => shortIdOf(each.history) === timeline && !isFormat1(each.history)) ?? {};
@@ -98,16 +98,16 @@ async function makeDefault(
 
 /** The new timeline that the writer of `asked` has begun for the request. A clone may begin one at the same time. */
 export function answerTo(
-  asked: ListedCatalog['history'],
-  before: readonly ListedCatalog[],
-  now: readonly ListedCatalog[],
-): ListedCatalog | undefined {
+  asked: Catalog['history'],
+  before: readonly Catalog[],
+  now: readonly Catalog[],
+): Catalog | undefined {
   const { notes = [] } = now.find(({ history }) => history.id === asked.id) ?? {};
   const begun = now.filter(({ history }) => !before.some((each) => each.history.id === history.id));
   return begun.find(({ history }) => notes.includes(chosenNoteName(asked, history)));
 }
 
-function chosenTimeline(catalogs: readonly ListedCatalog[], url: string): ListedCatalog {
+function chosenTimeline(catalogs: readonly Catalog[], url: string): Catalog {
   const clusterIds = [...new Set(catalogs.map(({ history }) => history.clusterId))];
   if (clusterIds.length > 1) {
     throw new CtlError(

@@ -1,4 +1,4 @@
-import { type ListedCatalog, lastCheck, readCatalogs, timeText, zstd } from '@quorate/backup';
+import { type Catalog, lastCheck, readCatalogs, timeText, zstd } from '@quorate/backup';
 import {
   hostOf,
   isBefore,
@@ -61,7 +61,7 @@ export function listBackups(context: CommandContext): Promise<void> {
   });
 }
 
-function listedSpans(catalog: ListedCatalog) {
+function listedSpans(catalog: Catalog) {
   const { history } = catalog;
   const common = {
     clusterId: history.clusterId,
@@ -86,7 +86,7 @@ function listedSpans(catalog: ListedCatalog) {
  * What was added in the last day, or in a shorter time and scaled to a day. At least one base backup a day counts.
  * It is 0 if the timeline is too young to tell.
  */
-export function growthOf(catalog: ListedCatalog): number {
+export function growthOf(catalog: Catalog): number {
   const { copies, changes } = catalog;
   const endMs = newestKnown(catalog).runMs;
   const startMs = Math.max(endMs - dayMs, copies[0]?.runMs ?? endMs);
@@ -98,7 +98,7 @@ export function growthOf(catalog: ListedCatalog): number {
   return Math.round(perDay(changes) + Math.max(perDay(copies), copies.at(-1)?.sizeBytes ?? 0));
 }
 
-function warningsOf(catalog: ListedCatalog): readonly string[] {
+function warningsOf(catalog: Catalog): readonly string[] {
   const [timeline, { end }, last] = [shortIdOf(catalog.history), newestKnown(catalog), windowsOf(catalog).at(-1)];
   const warnings =
     catalog.damaged.length > 0 ? [`timeline ${timeline} has ${catalog.damaged.length} damaged objects`] : [];
@@ -112,7 +112,7 @@ function warningsOf(catalog: ListedCatalog): readonly string[] {
 }
 
 /** Says why each timeline that has ended is still there. */
-async function* notesOn(catalogs: readonly ListedCatalog[], place: BackupPlace, from: string): AsyncGenerator<string> {
+async function* notesOn(catalogs: readonly Catalog[], place: BackupPlace, from: string): AsyncGenerator<string> {
   // Without a running member, the only timeline is probably about to be restored.
   if (catalogs.length < 2 && from !== '') return;
   for (const catalog of catalogs.filter(hasEnded)) {
@@ -121,14 +121,14 @@ async function* notesOn(catalogs: readonly ListedCatalog[], place: BackupPlace, 
   }
 }
 
-async function whyKept(catalog: ListedCatalog, all: readonly ListedCatalog[], place: BackupPlace): Promise<string> {
+async function whyKept(catalog: Catalog, all: readonly Catalog[], place: BackupPlace): Promise<string> {
   const ofCluster = all.filter(({ history }) => history.clusterId === catalog.history.clusterId).toReversed();
   const inUse = ofCluster.filter((each) => !hasEnded(each));
   if (inUse.length === 0) return 'does not expire while no cluster with its id stores backups here';
   if (inUse.every(({ copies }) => copies.length === 0)) return 'is kept at least until the next one has a base backup';
   // Without the key, the list cannot tell. What it says then is still true.
   const reading = { target: place.target, format: { ...place, compression: zstd } };
-  const rivals = await rivalTimelines(ofCluster, reading, inUse[0]).catch((): readonly ListedCatalog[] => []);
+  const rivals = await rivalTimelines(ofCluster, reading, inUse[0]).catch((): readonly Catalog[] => []);
   if (catalog.copies.length > 0 && rivals.includes(catalog)) {
     return 'may have the right data, so it does not expire until you choose another with backup base --make-default';
   }

@@ -1,4 +1,4 @@
-import { type ListedCatalog, readCatalogs, timeText } from '@quorate/backup';
+import { type Catalog, readCatalogs, timeText } from '@quorate/backup';
 import { newestKnown, removeTimeline, shortIdOf, sizeOf, storedWithinMs } from '@quorate/backup/internal';
 import { badArguments, type CommandContext, CtlError, exitCode, isConfirmed } from '@quorate/ctl/extend';
 import { backupPlace, chosenCluster, explained } from './backup-place.ts';
@@ -14,7 +14,7 @@ export function removeBackups(context: CommandContext): Promise<void> {
       throw badArguments('say what to remove with --timeline or --cluster; "backup list" shows both');
     }
     const target = interruptible((await backupPlace(context)).target, io);
-    let all: readonly ListedCatalog[] = [];
+    let all: readonly Catalog[] = [];
     const read = async () => {
       all = await readCatalogs(target, clusterId);
       const chosen = all.filter(({ history }) => timeline === '' || shortIdOf(history) === timeline);
@@ -49,7 +49,7 @@ export function removeBackups(context: CommandContext): Promise<void> {
 }
 
 /** Silence does not prove that a cluster is gone. `all` are in the order of a listing. */
-export function cautionOn(catalog: ListedCatalog, all: readonly ListedCatalog[]): string {
+export function cautionOn(catalog: Catalog, all: readonly Catalog[]): string {
   const newest = all.find(
     ({ history, copies }) => history.clusterId === catalog.history.clusterId && copies.length > 0,
   );
@@ -59,12 +59,12 @@ export function cautionOn(catalog: ListedCatalog, all: readonly ListedCatalog[])
 }
 
 /** Whether its writer has missed storing even that nothing has changed. A clock may have been far ahead. */
-export function hasEnded(catalog: ListedCatalog): boolean {
+export function hasEnded(catalog: Catalog): boolean {
   const silentMs = Date.now() - newestKnown(catalog).atMs;
   return silentMs > storedWithinMs || silentMs < -86_400_000;
 }
 
-export function describe(catalog: ListedCatalog): string {
+export function describe(catalog: Catalog): string {
   const { history } = catalog;
   const facts = `${megabytes(sizeOf(catalog))}, last written ${timeText(newestKnown(catalog).atMs)}`;
   return `timeline ${shortIdOf(history)} of cluster ${history.clusterId} (${facts})`;

@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { type ListedCatalog, type OpenMoment, readCatalogs, storeCheck, timeText, zstd } from '@quorate/backup';
+import { type Catalog, type OpenMoment, readCatalogs, storeCheck, timeText, zstd } from '@quorate/backup';
 import {
   currentTimelines,
   isBefore,
@@ -36,7 +36,7 @@ interface Verification {
 
 /** The end of a timeline. */
 interface Stored {
-  readonly catalog: ListedCatalog;
+  readonly catalog: Catalog;
   readonly window: Window;
 }
 

@@ -1,10 +1,9 @@
-import type { Catalog as AnyCatalog } from '../catalog/earlier-shapes.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import type { Catalog, Check } from './catalog.ts';
 import { checkName, damageNoteName, requestPrefix, type Timeline } from './names.ts';
 
 /** The newest successful check of a cluster's backups; undefined if there was none. */
-export function lastCheck(catalogs: readonly AnyCatalog[]): Check | undefined {
+export function lastCheck(catalogs: readonly Catalog[]): Check | undefined {
   return catalogs.flatMap(({ checks }) => checks.slice(-1)).sort((a, b) => b.atMs - a.atMs)[0];
 }
 

@@ -1,6 +1,5 @@
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, newestKnown, type Segment } from './catalog.ts';
-import { type Catalog as AnyCatalog, completed } from './earlier-shapes.ts';
 import type { BaseBackup } from './listed-bases.ts';
 import { isFormat1, shortIdOf } from './names.ts';
 import { isBefore, laterOf, type Position, pointId } from './position.ts';
@@ -58,8 +57,8 @@ export function windowsOf({ copies: bases, changes }: Pick<Catalog, 'copies' | '
 }
 
 /** The spans of a timeline that can be restored, oldest first. Between two there is a gap, or the clock was set. */
-export function reachableSpans(catalog: AnyCatalog): readonly Span[] {
-  return windowsOf(completed(catalog)).flatMap(spansOf);
+export function reachableSpans(catalog: Catalog): readonly Span[] {
+  return windowsOf(catalog).flatMap(spansOf);
 }
 
 export function spansOf({ from, to, copies: [base], changes, atMs }: Window): readonly Span[] {

@@ -81,8 +81,6 @@ export interface SourceView {
   /** Adds all leases, users and alarms. `isWhole` is always true. */
   addState(entries: EntryBlocks, isWhole: boolean): Promise<void>;
   close(): void;
-  /** @deprecated Never called. */
-  readonly giveBack?: (() => void) | undefined;
 }
 
 /** A copy of the whole database, in the format of a saved snapshot. */

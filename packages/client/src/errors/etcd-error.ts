@@ -66,11 +66,6 @@ export class EtcdError extends Error {
     const { message, grpcCode, endpoint, method } = this;
     return new EtcdError(this.code, { message, grpcCode, endpoint, method, mayHaveExecuted: true, cause: this });
   }
-
-  /** @deprecated Use {@link possiblyExecuted}. */
-  withDoubt(): EtcdError {
-    return this.possiblyExecuted();
-  }
 }
 
 /** Whether a value is an {@link EtcdError}. Also recognises errors from another copy of this package. */

@@ -95,17 +95,6 @@ export class TextWriter {
     }
     if (length > 0) yield Buffer.concat(chunk, length);
   }
-
-  /**
-   * Returns everything written so far in one piece, and starts over.
-   *
-   * @deprecated Use `printTo`, which needs less memory.
-   */
-  take(): Uint8Array {
-    const all = Buffer.concat([...this.#chunks(false)]);
-    this.#parts.length = 0;
-    return all;
-  }
 }
 
 function* piecesOf(part: OutputPart, isForTerminal: boolean): Generator<string | Uint8Array, void, undefined> {

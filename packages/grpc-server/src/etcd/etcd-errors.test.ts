@@ -3,10 +3,8 @@ import { expect, it } from 'vitest';
 import { StatusCode } from '../status/status-code.ts';
 import { etcdError, toEtcdError } from './etcd-errors.ts';
 
-it('an error is found by its code, and by the name that it had in earlier releases', () => {
+it('an error is found by its code', () => {
   expect(etcdError('lease-ttl-too-large').message).toBe('etcdserver: too large lease TTL');
-  expect(etcdError('leaseTtlTooLarge').message).toBe('etcdserver: too large lease TTL');
-  expect(etcdError('timeoutAppliedIndex').message).toBe(etcdError('apply-too-slow').message);
 });
 
 it("a refused request keeps its detail and has etcd's status", () => {

@@ -1,7 +1,6 @@
 import { RequestError, type ServerErrorCode, serverErrors } from '@quorate/protocol';
 import { isRpcError, RpcError, toRpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
-import { codeOfName, type EarlierErrorName } from './earlier-error-names.ts';
 
 const grpcCodeByText = new Map<string, StatusCode>(Object.values(serverErrors).map(([code, text]) => [text, code]));
 
@@ -16,8 +15,8 @@ const codeByInnerText: ReadonlyMap<string, ServerErrorCode> = new Map([
 ]);
 
 /** Creates one of etcd's errors, to be thrown. */
-export function etcdError(name: ServerErrorCode | EarlierErrorName, options?: ErrorOptions): RpcError {
-  const [grpcCode, text] = serverErrors[codeOfName(name)];
+export function etcdError(name: ServerErrorCode, options?: ErrorOptions): RpcError {
+  const [grpcCode, text] = serverErrors[name];
   return new RpcError(grpcCode, text, options);
 }
 

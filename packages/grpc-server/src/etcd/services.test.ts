@@ -185,7 +185,7 @@ it('Auth returns the responses of the backend', async () => {
 });
 
 it('two errors have the code Unknown, although etcd defines other codes for them', () => {
-  expect(etcdError('tooManyRequests').code).toBe(StatusCode.Unknown);
+  expect(etcdError('too-many-requests').code).toBe(StatusCode.Unknown);
   expect(etcdCodeOf('etcdserver: re-configuration failed due to not enough started members')).toBe(StatusCode.Unknown);
 });
 

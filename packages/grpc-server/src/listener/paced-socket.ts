@@ -221,8 +221,6 @@ const handshakeMs = 2;
 /** Starts a TLS handshake when it is the client's turn, so that a flood of handshakes cannot block the member. */
 export class PacedHandshake implements Task {
   readonly account: Account;
-  /** @deprecated Use `stepMsMin`. */
-  protected readonly turnMsMin: number = handshakeMs;
   readonly #tls: TlsServer;
   readonly #socket: Socket;
 
@@ -233,33 +231,11 @@ export class PacedHandshake implements Task {
   }
 
   get stepMsMin(): number {
-    return this.turnMsMin;
+    return handshakeMs;
   }
 
   step(): boolean {
-    return this.takeTurn();
-  }
-
-  /** @deprecated Use `step`. The work is here so that a subclass that overrides this method is still called. */
-  takeTurn(): boolean {
     if (!this.#socket.destroyed) this.#tls.emit('connection', this.#socket);
     return false;
-  }
-
-  /** @deprecated Use `account.charge`. */
-  used(measuredMs: number, nowMs: number): number {
-    const ms = Math.max(measuredMs, this.turnMsMin);
-    this.account.charge(ms, nowMs);
-    return ms;
-  }
-
-  /** @deprecated Use `account.usedMs`. */
-  get usedMs(): number {
-    return this.account.usedMs;
-  }
-
-  /** @deprecated Use `account.isHeavy`, which also considers how long ago the time was used. */
-  get isHeavy(): boolean {
-    return this.account.isHeavy(0);
   }
 }

@@ -256,7 +256,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
       if (registered.name.kind === 'unary') {
         core.observer?.count(this, this.decodedRequest, 1, this.#requestBytes, this.#responseBytes);
       }
-      if (core.isTimed) this.#reportDuration(error, response);
+      if (core.isTimed) this.#reportDuration(response);
     } catch (thrown) {
       core.contain(thrown, this);
     }
@@ -270,19 +270,10 @@ export abstract class ServerCall implements StreamCall, Expiring {
     }
   }
 
-  #reportDuration(error: RpcError | undefined, response: EncodedMessage | undefined): void {
+  #reportDuration(response: EncodedMessage | undefined): void {
     const { core, registered } = this;
     const durationMs = this.core.clock.monotonicMs() - this.#startedMs;
     core.metrics.took(registered.slot, durationMs);
-    core.onHandled?.({
-      path: registered.name.path,
-      code: error?.code ?? StatusCode.OK,
-      message: error?.message ?? '',
-      durationMs,
-      requestBytes: this.#requestBytes,
-      responseBytes: this.#responseBytes,
-      peerAddress: this.peer.address,
-    });
     const { slowCalls } = core;
     if (slowCalls === undefined || durationMs <= slowCalls.limitMs || registered.name.kind !== 'unary') return;
     slowCalls.report({

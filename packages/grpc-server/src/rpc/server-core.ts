@@ -4,7 +4,6 @@ import { StatusCode } from '../status/status-code.ts';
 import type { Call, StreamCall } from './call.ts';
 import { CallMetrics } from './call-metrics.ts';
 import { DeadlineWheel } from './deadline-wheel.ts';
-import { withInterceptors } from './interceptors.ts';
 import { type AnyMethod, type RegisteredMethod, splitPath } from './method.ts';
 import type { CallGate, GrpcServerOptions } from './server-options.ts';
 
@@ -21,7 +20,6 @@ export class ServerCore {
   readonly mapError: (error: unknown) => RpcError;
   readonly slowCalls: GrpcServerOptions['slowCalls'];
   readonly observer: GrpcServerOptions['observer'];
-  readonly onHandled: GrpcServerOptions['onHandled'];
   /** Whether calls measure their duration. */
   readonly isTimed: boolean;
   /** Set once the server stops. Streams that were on their way by then still arrive. */
@@ -40,10 +38,9 @@ export class ServerCore {
     this.metrics = new CallMetrics(options.timesCalls);
     this.slowCalls = options.slowCalls;
     this.observer = options.observer;
-    this.onHandled = options.onHandled;
     this.#onError = options.onError;
-    this.isTimed = options.timesCalls === true || options.slowCalls !== undefined || options.onHandled !== undefined;
-    for (const method of options.methods) this.#register(withInterceptors(method, options.interceptors ?? []));
+    this.isTimed = options.timesCalls === true || options.slowCalls !== undefined;
+    for (const method of options.methods) this.#register(method);
   }
 
   #register(definition: AnyMethod): void {

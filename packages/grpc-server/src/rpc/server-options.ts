@@ -3,7 +3,6 @@ import type { Sharing } from '@quorate/sharing';
 import type { EncodedMessage } from '../message/framing.ts';
 import type { RpcError } from '../status/rpc-error.ts';
 import type { Call, Peer } from './call.ts';
-import type { UnaryInterceptor } from './interceptors.ts';
 import type { AnyMethod } from './method.ts';
 
 /**
@@ -53,10 +52,6 @@ export interface GrpcServerOptions {
    * server goes on.
    */
   readonly onError?: (error: unknown, call: Call) => void;
-  /** @deprecated Wrap the handlers of `methods`. These run around all unary ones, the first one outermost. */
-  readonly interceptors?: readonly UnaryInterceptor[];
-  /** @deprecated Use `slowCalls`, `timesCalls` or `GrpcServer.metrics`. Called with the outcome of every call. */
-  readonly onHandled?: (outcome: CallOutcome) => void;
 }
 
 /**
@@ -65,17 +60,6 @@ export interface GrpcServerOptions {
  */
 export interface CallObserver {
   count(call: Call, request: unknown, requests: number, receivedBytes: number, sentBytes: number): void;
-}
-
-/** How a call ended. */
-export interface CallOutcome {
-  readonly path: string;
-  readonly code: number;
-  readonly message: string;
-  readonly durationMs: number;
-  readonly requestBytes: number;
-  readonly responseBytes: number;
-  readonly peerAddress: string;
 }
 
 /** Keepalive pings in both directions (gRPC proposals A8 and A9). */

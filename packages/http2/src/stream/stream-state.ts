@@ -186,11 +186,6 @@ export abstract class StreamState implements Http2Stream {
     this.owner.sendHeaders(this.id, trailers, true);
     this.owner.localSideDone(this);
   }
-
-  /** @deprecated The peer may reset any stream. */
-  get resetIsFair(): boolean {
-    return true;
-  }
 }
 
 /** Replaces a part that was sent, so that its memory can be freed. */

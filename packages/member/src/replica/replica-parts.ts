@@ -6,7 +6,6 @@ import { Applier } from '../state/apply/applier.ts';
 import { Permissions } from '../state/apply/permissions.ts';
 import { SlowApplies } from '../state/apply/slow-applies.ts';
 import { SpaceQuota } from '../state/apply/space-quota.ts';
-import { Authorization } from './authorization/authorization.ts';
 import { Callers } from './authorization/callers.ts';
 import { Logins, type LoginsOptions } from './authorization/logins.ts';
 import { createNode } from './create-node.ts';
@@ -184,7 +183,7 @@ function requestParts(options: MemberOptions, booted: BootedMember, parts: Conse
   const { passwords, passwordChecksMax } = options.auth;
   const propose: LoginsOptions['propose'] = (request, raw) => writes.propose('authenticate', request, raw);
   const logins = new Logins({ ...basics, auth, tokens, barrier, passwords, passwordChecksMax, propose });
-  const authorization = new Authorization(callers, permissions, logins, barrier);
+  const authorization = { callers, permissions, logins };
   const forwarded = new ForwardedProposals(basics);
   return {
     ids,

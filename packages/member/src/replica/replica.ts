@@ -189,11 +189,6 @@ export abstract class Replica {
     return this.#parts.reads.barrier();
   }
 
-  /** @deprecated Use `authorization`. */
-  get admission(): Authorization {
-    return this.authorization;
-  }
-
   /** The index of the last entry that was applied to the store. */
   get appliedIndex(): number {
     return this.state.storeIndex;

@@ -78,10 +78,6 @@ export class MemberState {
   readonly store: Store;
   readonly watchHub: WatchHub;
   readonly damage: DatabaseDamage;
-  /** @deprecated The member does not use this hook. It is awaited before a snapshot replaces the database. */
-  beforeReplace: ((checked?: CheckedDatabase) => Promise<void>) | undefined;
-  /** @deprecated The member does not use this hook. It is awaited before a commit, after the log. */
-  writeAhead: (() => Promise<void> | undefined) | undefined;
   readonly #options: StateOptions;
   readonly #delegate: StateDelegate;
 
@@ -180,7 +176,7 @@ export class MemberState {
 
   #attach(backend: Backend): void {
     backend.damageListener = (error) => this.damage.report({ kind: 'content', problem: problemIn(error) });
-    backend.database.setWriteAhead(() => this.#delegate.writeAhead?.()?.then(this.writeAhead) ?? this.writeAhead?.());
+    backend.database.setWriteAhead(() => this.#delegate.writeAhead?.());
   }
 
   get backend(): Backend {
@@ -295,7 +291,6 @@ export class MemberState {
     try {
       // Otherwise a defragmentation of the old database could overwrite the new one.
       await this.#backend.database.releasePath();
-      await this.beforeReplace?.(checked);
       await putInPlace();
       await this.#switchTo(path, checked);
     } finally {

@@ -244,12 +244,6 @@ export class KeyEntries {
     if (!this.isDeleted(entry)) this.#write(entry, main, sub * 2 + 1, 0, 0);
   }
 
-  /** @deprecated Use `write` or `delete`: a version of 0 does not always mean a tombstone. */
-  writeRestored(entry: number, main: number, sub: number, created: number, version: number): void {
-    if (version === 0) this.delete(entry, main, sub);
-    else this.write(entry, main, sub, created, version);
-  }
-
   #write(entry: number, main: number, packed: number, created: number, version: number): void {
     const { doubles, words } = this.#chunks[entry >>> 12] as Chunk;
     const double = (entry & 0xfff) * 2;

@@ -39,7 +39,7 @@ const requests: PeerRequests = {
 /** Maximum length of a message that a test peer accepts from an unknown sender, in bytes. */
 export const strangerBytesMax: number = 64 * 1024;
 
-export interface TestPeerOptions extends Pick<HttpPeerTransportOptions, 'readTimeoutMs' | 'writeTimeoutMs' | 'observer'> {
+export interface TestPeerOptions extends Pick<HttpPeerTransportOptions, 'readTimeoutMs' | 'writeTimeoutMs'> {
   readonly clock?: Clock;
   readonly clusterId?: bigint;
   readonly serverVersion?: string;

@@ -1,4 +1,4 @@
-import { BackupError, type ListedCatalog, type Moment, reachableSpans, readCatalogs } from '@quorate/backup';
+import { BackupError, type Catalog, type Moment, reachableSpans, readCatalogs } from '@quorate/backup';
 import {
   branchOf,
   isBefore,
@@ -26,7 +26,7 @@ const verifyingMsMax = 2 * periodMs;
 
 /** A window that the listing shows, and the entries of its cluster that it stands for. */
 export interface Promised {
-  readonly catalog: ListedCatalog;
+  readonly catalog: Catalog;
   readonly timeline: string;
   readonly window: Window;
   readonly model: ClusterModel;

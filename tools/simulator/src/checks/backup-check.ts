@@ -1,4 +1,4 @@
-import { BackupError, type ListedCatalog, reachableSpans, readCatalogs } from '@quorate/backup';
+import { BackupError, type Catalog, reachableSpans, readCatalogs } from '@quorate/backup';
 import { isBefore, pointId, shortIdOf, windowsOf } from '@quorate/backup/internal';
 import { mark } from '@quorate/ports';
 import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
@@ -44,7 +44,7 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
     const [latest, ...earlier] = catalogs;
     // Milestones prove whose an earlier timeline is. They are at the powers of two, which an old log had passed before
     // its backups began. `timelines` has shown that the log and the last record could not prove it either.
-    const mayBeOfClone = (catalog: ListedCatalog) => history.firstRevision > 1 || isUnprovable(catalog);
+    const mayBeOfClone = (catalog: Catalog) => history.firstRevision > 1 || isUnprovable(catalog);
     const mustChoose = earlier.some(mayBeOfClone) && error instanceof BackupError && error.code === 'ambiguous';
     if (!mustChoose || latest === undefined) throw error;
     // The last window may begin at a later entry, which has no request.
@@ -55,7 +55,7 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
 }
 
 /** A writer may not have seen the changes since the last segment. Its first one must make up for them. */
-async function checkTakeovers(backups: Backups, history: AgreedHistory, catalog: ListedCatalog): Promise<void> {
+async function checkTakeovers(backups: Backups, history: AgreedHistory, catalog: Catalog): Promise<void> {
   // Entries without a request have no state of their own.
   const stepAt = (at: Parameters<typeof isBefore>[0]) =>
     [...backups.states].findLast(([step, { revision }]) => !isBefore(at, { revision, step }))?.[0] ?? 0;
@@ -73,12 +73,12 @@ async function checkTakeovers(backups: Backups, history: AgreedHistory, catalog:
 }
 
 /** Base backups with keys, but no stored change: nothing tells the next leader that they are of its own cluster. */
-function isUnprovable({ copies, changes }: ListedCatalog): boolean {
+function isUnprovable({ copies, changes }: Catalog): boolean {
   return copies.some(({ revision }) => revision > 1) && changes.every(({ to }) => to <= 1);
 }
 
 /** Changes are stored without a gap, whatever is compacted, as long as no member has forgotten anything. */
-function checkGaps(catalogs: readonly ListedCatalog[], forgottenAt: readonly number[]): void {
+function checkGaps(catalogs: readonly Catalog[], forgottenAt: readonly number[]): void {
   const untilRevision = Math.min(...forgottenAt);
   const stored = catalogs
     .flatMap(({ changes }) => changes.filter(({ after, to }) => to > after && to <= untilRevision))

@@ -5,7 +5,6 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { JsonConversion } from '../../gateway/json-conversion.ts';
 import { toJson } from '../../gateway/json-writer.ts';
 import { frameMessage, type StreamedMessage } from '../../message/framing.ts';
-import { withInterceptors } from '../../rpc/interceptors.ts';
 import { FakeBackend } from '../../testdata/fake-backend/fake-backend.ts';
 import { LocalClient } from '../../testdata/local-client.ts';
 import { TestServer } from '../../testdata/test-server.ts';
@@ -149,24 +148,6 @@ it('the gateway converts it to JSON chunk by chunk, and passes on a failure', as
   };
   expect(await convert(new Chunks())).toBe(JSON.stringify(toJson(RangeResponse, RangeResponse.decode(whole))));
   await expect(convert(Object.assign(new Chunks(), { failsAt: 1e6 }))).rejects.toThrow('compacted');
-});
-
-it('an interceptor gets a whole response', async () => {
-  const all = etcdServices(backendWith(new Chunks()));
-  const seen: unknown[] = [];
-  const methods = all.methods.map((method) =>
-    withInterceptors(method, [
-      async (_request, _call, next) => {
-        const answer = await next();
-        seen.push(answer);
-        return answer;
-      },
-    ]),
-  );
-  const call = new GrpcServer({ ...all, methods }).call(Range.path, peer, new Map());
-  call.request(request);
-  const answer = await call.encodedAnswer();
-  expect(seen).toEqual([answer]);
 });
 
 it('a piece of RangeStream that cannot be read ends the call with its error, and is closed', async () => {

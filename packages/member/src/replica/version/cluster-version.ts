@@ -254,11 +254,6 @@ export class ClusterVersion {
     });
   }
 
-  /** @deprecated Whether the cluster version is at least 3.6. Checkpoints of leases do not depend on it. */
-  get keepsRemainingTtl(): boolean {
-    return this.#isAtLeast(this.#options.clusterStore.clusterVersion ?? '');
-  }
-
   #isAtLeast(version: string): boolean {
     const parsed = parseVersion(version);
     return parsed !== undefined && compareVersions(parsed, versionedStorage) >= 0;

@@ -130,15 +130,6 @@ export class WritePath {
     return this.#queue.writes;
   }
 
-  /**
-   * Whether only changes of keys are queued.
-   *
-   * @deprecated The member holds back no writes for watchers.
-   */
-  get canWait(): boolean {
-    return this.queued.every(({ kind }) => kind === 'put' || kind === 'txn' || kind === 'deleteRange');
-  }
-
   /** Hands the queued writes to raft at the end of a turn. */
   flush(node: RawNode): void {
     this.#queue.flush(node);

@@ -18,8 +18,6 @@ export type MembershipChange =
 export class Membership {
   /** Called after members were added or removed, or their roles or peer URLs have changed. */
   readonly changeListeners = new Listeners<() => void>();
-  /** @deprecated Use `changeListeners`, which takes any number of them. */
-  onChange: (() => void) | undefined;
   /** The members about whose role an etcd member may be wrong. */
   readonly misfiled = new Map<bigint, Misfiling>();
   readonly #members = new Map<bigint, ClusterMember>();
@@ -138,7 +136,7 @@ export class Membership {
   }
 
   #changed(): void {
-    for (const listener of [...this.changeListeners.all, this.onChange]) listener?.();
+    for (const listener of [...this.changeListeners.all]) listener();
   }
 
   #refuseUsedUrls(urls: readonly string[], except: bigint | undefined): void {
