@@ -1,72 +1,46 @@
+const basics = ['ports', 'go-text', 'protocol', 'scheduler'];
+const operator = ['kubernetes-objects', 'diagnosis', 'browsing'];
+const storage = ['bbolt', 'snapshot', 'mvcc-store'];
+
 /**
  * The layers of the house (docs/architecture.md): a package may use only what stands in its own row. The tidy test checks that
  * this table and the packages' manifests agree.
  */
 export const layers = {
   ports: [],
-  sharing: ['ports'],
-  'node-ports': ['ports'],
-  'simulated-ports': ['ports'],
-  'go-duration': [],
-  certificates: ['node-ports'],
-  'kubernetes-objects': [],
-  diagnosis: ['ports', 'protocol'],
-  browsing: ['protocol', 'diagnosis', 'kubernetes-objects'],
-  discovery: ['ports', 'node-ports', 'certificates'],
-  failpoints: ['ports', 'go-duration'],
-  crc32c: [],
-  tracing: [],
-  linearizability: [],
+  'go-text': [],
   protocol: [],
+  crc32c: [],
+  'kubernetes-objects': [],
+  linearizability: [],
+  scheduler: ['ports'],
+  'node-ports': ['ports'],
+  'go-net': ['go-text', 'node-ports'],
+  diagnosis: ['go-text', 'protocol'],
+  browsing: ['go-text', 'protocol', 'kubernetes-objects', 'diagnosis'],
   raft: ['ports', 'protocol'],
-  wal: ['ports', 'crc32c', 'protocol'],
-  bbolt: ['ports', 'sharing', 'crc32c'],
-  snapshot: ['ports', 'sharing', 'crc32c', 'bbolt', 'wal', 'protocol'],
-  'mvcc-store': ['ports', 'sharing', 'crc32c', 'bbolt', 'protocol'],
-  backup: ['ports', 'sharing', 'kubernetes-objects', 'protocol', 'diagnosis', 'bbolt', 'snapshot', 'mvcc-store'],
-  'backup-s3': ['backup', 'certificates'],
-  lease: ['ports', 'sharing', 'mvcc-store', 'bbolt', 'protocol'],
-  auth: ['ports', 'sharing', 'mvcc-store', 'bbolt', 'protocol'],
+  wal: ['ports', 'protocol', 'crc32c'],
+  bbolt: ['ports', 'crc32c', 'scheduler'],
+  snapshot: [...basics, 'crc32c', 'wal', 'bbolt'],
+  'mvcc-store': ['ports', 'protocol', 'crc32c', 'scheduler', 'bbolt'],
+  backup: [...basics, 'kubernetes-objects', 'diagnosis', ...storage],
+  'backup-s3': ['go-net', 'backup'],
+  member: [...basics, 'diagnosis', 'raft', 'wal', ...storage, 'backup'],
   http2: [],
-  'grpc-server': ['ports', 'sharing', 'http2', 'protocol', 'certificates'],
-  peer: ['ports', 'sharing', 'go-duration', 'http2', 'protocol', 'certificates'],
-  member: [
-    'ports',
-    'sharing',
-    'go-duration',
-    'protocol',
-    'diagnosis',
-    'raft',
-    'wal',
-    'bbolt',
-    'snapshot',
-    'mvcc-store',
-    'lease',
-    'auth',
-    'backup',
-  ],
-  'client-core': ['ports', 'protocol'],
-  client: ['ports', 'protocol', 'certificates', 'discovery', 'client-core'],
+  'grpc-server': [...basics, 'go-net', 'http2'],
+  tracing: [],
+  'client-core': ['ports', 'go-text', 'protocol'],
+  client: ['ports', 'go-text', 'protocol', 'go-net', 'client-core'],
+  console: ['go-text', 'protocol', ...operator, 'grpc-server'],
   ctl: [
-    'client',
-    'client-core',
-    'browsing',
-    'diagnosis',
-    'certificates',
-    'discovery',
-    'grpc-server',
-    'http2',
-    'kubernetes-objects',
-    'snapshot',
-    'ports',
-    'node-ports',
-    'protocol',
-    'go-duration',
+    ...[...basics, 'node-ports', 'go-net', ...operator],
+    ...['wal', ...storage, 'backup', 'backup-s3', 'member'],
+    ...['http2', 'grpc-server', 'client-core', 'client', 'console'],
   ],
 };
 
 /** Tests may use these besides: they stand in for the machine. */
-const forTests = ['simulated-ports', 'node-ports', 'ports'];
+const forTests = ['node-ports', 'ports'];
 
 const folder = (names) => `^packages/(${names.join('|')})/`;
 
@@ -106,6 +80,7 @@ const innerLayers = {
     'writer',
   ],
   'apps/server': [
+    'peer|failpoints',
     'config',
     'logging|listening|identity|auth|tracing|upstream|activity|usage',
     'tls|audit|backup|terminal',

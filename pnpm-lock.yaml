@@ -25,112 +25,36 @@ importers:
         specifier: 7.0.2
         version: 7.0.2
 
-  apps/console:
-    dependencies:
-      '@quorate/browsing':
-        specifier: workspace:*
-        version: link:../../packages/browsing
-      '@quorate/diagnosis':
-        specifier: workspace:*
-        version: link:../../packages/diagnosis
-      '@quorate/grpc-server':
-        specifier: workspace:^
-        version: link:../../packages/grpc-server
-      '@quorate/protocol':
-        specifier: workspace:*
-        version: link:../../packages/protocol
-    devDependencies:
-      '@codemirror/commands':
-        specifier: 6.11.2
-        version: 6.11.2
-      '@codemirror/search':
-        specifier: 6.7.3
-        version: 6.7.3
-      '@codemirror/state':
-        specifier: 6.7.6
-        version: 6.7.6
-      '@codemirror/view':
-        specifier: 6.44.3
-        version: 6.44.3
-      '@preact/signals':
-        specifier: 2.11.4
-        version: 2.11.4(preact@11.3.0)
-      '@quorate/kubernetes-objects':
-        specifier: workspace:*
-        version: link:../../packages/kubernetes-objects
-      '@quorate/ports':
-        specifier: workspace:*
-        version: link:../../packages/ports
-      diff:
-        specifier: 9.0.0
-        version: 9.0.0
-      preact:
-        specifier: 11.3.0
-        version: 11.3.0
-      vite:
-        specifier: 8.3.8
-        version: 8.3.8(@types/node@26.6.6)(yaml@2.9.1)
-
   apps/ctl:
     dependencies:
-      '@quorate/backup':
-        specifier: workspace:*
-        version: link:../../packages/backup
-      '@quorate/bbolt':
-        specifier: workspace:*
-        version: link:../../packages/bbolt
-      '@quorate/browsing':
-        specifier: workspace:*
-        version: link:../../packages/browsing
-      '@quorate/certificates':
-        specifier: workspace:^
-        version: link:../../packages/certificates
-      '@quorate/client':
-        specifier: workspace:^
-        version: link:../../packages/client
       '@quorate/console':
-        specifier: workspace:^
-        version: link:../console
+        specifier: workspace:*
+        version: link:../../packages/console
       '@quorate/ctl':
         specifier: workspace:^
         version: link:../../packages/ctl
-      '@quorate/diagnosis':
+      '@quorate/go-net':
         specifier: workspace:*
-        version: link:../../packages/diagnosis
-      '@quorate/discovery':
+        version: link:../../packages/go-net
+      '@quorate/go-text':
         specifier: workspace:*
-        version: link:../../packages/discovery
-      '@quorate/grpc-server':
-        specifier: workspace:*
-        version: link:../../packages/grpc-server
-      '@quorate/member':
-        specifier: workspace:*
-        version: link:../../packages/member
-      '@quorate/mvcc-store':
-        specifier: workspace:*
-        version: link:../../packages/mvcc-store
+        version: link:../../packages/go-text
       '@quorate/node-ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/node-ports
-      '@quorate/ports':
-        specifier: workspace:*
-        version: link:../../packages/ports
-      '@quorate/protocol':
-        specifier: workspace:*
-        version: link:../../packages/protocol
-      '@quorate/sharing':
-        specifier: workspace:^
-        version: link:../../packages/sharing
-      '@quorate/snapshot':
-        specifier: workspace:*
-        version: link:../../packages/snapshot
-      '@quorate/wal':
-        specifier: workspace:*
-        version: link:../../packages/wal
     devDependencies:
+      '@quorate/backup':
+        specifier: workspace:*
+        version: link:../../packages/backup
       '@quorate/backup-s3':
         specifier: workspace:*
         version: link:../../packages/backup-s3
+      '@quorate/client':
+        specifier: workspace:*
+        version: link:../../packages/client
+      '@quorate/protocol':
+        specifier: workspace:*
+        version: link:../../packages/protocol
       '@quorate/real-etcd':
         specifier: workspace:*
         version: link:../../tools/real-etcd
@@ -140,45 +64,30 @@ importers:
       '@node-rs/bcrypt':
         specifier: 1.10.8
         version: 1.10.8
-      '@quorate/auth':
-        specifier: workspace:^
-        version: link:../../packages/auth
       '@quorate/backup':
         specifier: workspace:*
         version: link:../../packages/backup
-      '@quorate/bbolt':
-        specifier: workspace:^
-        version: link:../../packages/bbolt
-      '@quorate/certificates':
-        specifier: workspace:*
-        version: link:../../packages/certificates
       '@quorate/client-core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/client-core
       '@quorate/console':
-        specifier: workspace:^
-        version: link:../console
+        specifier: workspace:*
+        version: link:../../packages/console
       '@quorate/diagnosis':
         specifier: workspace:*
         version: link:../../packages/diagnosis
-      '@quorate/discovery':
+      '@quorate/go-net':
         specifier: workspace:*
-        version: link:../../packages/discovery
-      '@quorate/failpoints':
-        specifier: workspace:^
-        version: link:../../packages/failpoints
-      '@quorate/go-duration':
-        specifier: workspace:^
-        version: link:../../packages/go-duration
+        version: link:../../packages/go-net
+      '@quorate/go-text':
+        specifier: workspace:*
+        version: link:../../packages/go-text
       '@quorate/grpc-server':
         specifier: workspace:*
         version: link:../../packages/grpc-server
       '@quorate/http2':
         specifier: workspace:^
         version: link:../../packages/http2
-      '@quorate/lease':
-        specifier: workspace:^
-        version: link:../../packages/lease
       '@quorate/member':
         specifier: workspace:*
         version: link:../../packages/member
@@ -188,26 +97,17 @@ importers:
       '@quorate/node-ports':
         specifier: workspace:*
         version: link:../../packages/node-ports
-      '@quorate/peer':
-        specifier: workspace:^
-        version: link:../../packages/peer
       '@quorate/ports':
         specifier: workspace:*
         version: link:../../packages/ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../../packages/protocol
-      '@quorate/raft':
-        specifier: workspace:^
-        version: link:../../packages/raft
-      '@quorate/sharing':
-        specifier: workspace:^
-        version: link:../../packages/sharing
-      '@quorate/simulated-ports':
-        specifier: workspace:^
-        version: link:../../packages/simulated-ports
+      '@quorate/scheduler':
+        specifier: workspace:*
+        version: link:../../packages/scheduler
       '@quorate/snapshot':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/snapshot
       '@quorate/wal':
         specifier: workspace:^
@@ -225,12 +125,18 @@ importers:
       '@quorate/backup-s3':
         specifier: workspace:*
         version: link:../../packages/backup-s3
+      '@quorate/bbolt':
+        specifier: workspace:*
+        version: link:../../packages/bbolt
       '@quorate/real-etcd':
         specifier: workspace:*
         version: link:../../tools/real-etcd
       '@quorate/tracing':
         specifier: workspace:*
         version: link:../../packages/tracing
+      fast-check:
+        specifier: 4.10.2
+        version: 4.10.2
       jose:
         specifier: 6.3.1
         version: 6.3.1
@@ -256,31 +162,6 @@ importers:
         specifier: workspace:*
         version: link:../packages/wal
 
-  packages/auth:
-    dependencies:
-      '@quorate/mvcc-store':
-        specifier: workspace:^
-        version: link:../mvcc-store
-      '@quorate/ports':
-        specifier: workspace:^
-        version: link:../ports
-      '@quorate/protocol':
-        specifier: workspace:*
-        version: link:../protocol
-      '@quorate/sharing':
-        specifier: workspace:^
-        version: link:../sharing
-    devDependencies:
-      '@quorate/bbolt':
-        specifier: workspace:*
-        version: link:../bbolt
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../simulated-ports
-      fast-check:
-        specifier: 4.10.2
-        version: 4.10.2
-
   packages/backup:
     dependencies:
       '@quorate/bbolt':
@@ -289,6 +170,9 @@ importers:
       '@quorate/diagnosis':
         specifier: workspace:*
         version: link:../diagnosis
+      '@quorate/go-text':
+        specifier: workspace:*
+        version: link:../go-text
       '@quorate/kubernetes-objects':
         specifier: workspace:^
         version: link:../kubernetes-objects
@@ -296,14 +180,14 @@ importers:
         specifier: workspace:*
         version: link:../mvcc-store
       '@quorate/ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
-      '@quorate/sharing':
-        specifier: workspace:^
-        version: link:../sharing
+      '@quorate/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
       '@quorate/snapshot':
         specifier: workspace:*
         version: link:../snapshot
@@ -311,9 +195,6 @@ importers:
       '@quorate/node-ports':
         specifier: workspace:*
         version: link:../node-ports
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../simulated-ports
 
   packages/backup-s3:
     dependencies:
@@ -323,9 +204,9 @@ importers:
       '@quorate/backup':
         specifier: workspace:^
         version: link:../backup
-      '@quorate/certificates':
+      '@quorate/go-net':
         specifier: workspace:*
-        version: link:../certificates
+        version: link:../go-net
       '@smithy/core':
         specifier: 3.43.3
         version: 3.43.3
@@ -333,14 +214,14 @@ importers:
   packages/bbolt:
     dependencies:
       '@quorate/crc32c':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../crc32c
       '@quorate/ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ports
-      '@quorate/sharing':
-        specifier: workspace:^
-        version: link:../sharing
+      '@quorate/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
     devDependencies:
       '@quorate/node-ports':
         specifier: workspace:*
@@ -348,9 +229,6 @@ importers:
       '@quorate/real-etcd':
         specifier: workspace:*
         version: link:../../tools/real-etcd
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../simulated-ports
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
@@ -360,6 +238,9 @@ importers:
       '@quorate/diagnosis':
         specifier: workspace:*
         version: link:../diagnosis
+      '@quorate/go-text':
+        specifier: workspace:*
+        version: link:../go-text
       '@quorate/kubernetes-objects':
         specifier: workspace:^
         version: link:../kubernetes-objects
@@ -383,30 +264,20 @@ importers:
         specifier: 4.10.2
         version: 4.10.2
 
-  packages/certificates:
-    dependencies:
-      '@quorate/node-ports':
-        specifier: workspace:*
-        version: link:../node-ports
-    devDependencies:
-      '@quorate/real-etcd':
-        specifier: workspace:*
-        version: link:../../tools/real-etcd
-
   packages/client:
     dependencies:
       '@grpc/grpc-js':
         specifier: 1.14.7
         version: 1.14.7
-      '@quorate/certificates':
-        specifier: workspace:*
-        version: link:../certificates
       '@quorate/client-core':
-        specifier: workspace:^
-        version: link:../client-core
-      '@quorate/discovery':
         specifier: workspace:*
-        version: link:../discovery
+        version: link:../client-core
+      '@quorate/go-net':
+        specifier: workspace:*
+        version: link:../go-net
+      '@quorate/go-text':
+        specifier: workspace:*
+        version: link:../go-text
       '@quorate/ports':
         specifier: workspace:*
         version: link:../ports
@@ -432,12 +303,61 @@ importers:
 
   packages/client-core:
     dependencies:
+      '@quorate/go-text':
+        specifier: workspace:*
+        version: link:../go-text
       '@quorate/ports':
         specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
+
+  packages/console:
+    dependencies:
+      '@quorate/browsing':
+        specifier: workspace:*
+        version: link:../browsing
+      '@quorate/diagnosis':
+        specifier: workspace:*
+        version: link:../diagnosis
+      '@quorate/grpc-server':
+        specifier: workspace:^
+        version: link:../grpc-server
+      '@quorate/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+    devDependencies:
+      '@codemirror/commands':
+        specifier: 6.11.2
+        version: 6.11.2
+      '@codemirror/search':
+        specifier: 6.7.3
+        version: 6.7.3
+      '@codemirror/state':
+        specifier: 6.7.6
+        version: 6.7.6
+      '@codemirror/view':
+        specifier: 6.44.3
+        version: 6.44.3
+      '@preact/signals':
+        specifier: 2.11.4
+        version: 2.11.4(preact@11.3.0)
+      '@quorate/go-text':
+        specifier: workspace:*
+        version: link:../go-text
+      '@quorate/kubernetes-objects':
+        specifier: workspace:*
+        version: link:../kubernetes-objects
+      diff:
+        specifier: 9.0.0
+        version: 9.0.0
+      preact:
+        specifier: 11.3.0
+        version: 11.3.0
+      vite:
+        specifier: 8.3.8
+        version: 8.3.8(@types/node@26.6.6)(yaml@2.9.1)
 
   packages/crc32c:
     devDependencies:
@@ -447,27 +367,33 @@ importers:
 
   packages/ctl:
     dependencies:
+      '@quorate/backup':
+        specifier: workspace:*
+        version: link:../backup
+      '@quorate/bbolt':
+        specifier: workspace:*
+        version: link:../bbolt
       '@quorate/browsing':
         specifier: workspace:*
         version: link:../browsing
-      '@quorate/certificates':
-        specifier: workspace:*
-        version: link:../certificates
       '@quorate/client':
         specifier: workspace:^
         version: link:../client
       '@quorate/client-core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../client-core
+      '@quorate/console':
+        specifier: workspace:*
+        version: link:../console
       '@quorate/diagnosis':
         specifier: workspace:*
         version: link:../diagnosis
-      '@quorate/discovery':
+      '@quorate/go-net':
         specifier: workspace:*
-        version: link:../discovery
-      '@quorate/go-duration':
-        specifier: workspace:^
-        version: link:../go-duration
+        version: link:../go-net
+      '@quorate/go-text':
+        specifier: workspace:*
+        version: link:../go-text
       '@quorate/grpc-server':
         specifier: workspace:*
         version: link:../grpc-server
@@ -475,10 +401,16 @@ importers:
         specifier: workspace:^
         version: link:../http2
       '@quorate/kubernetes-objects':
-        specifier: workspace:*
-        version: link:../kubernetes-objects
-      '@quorate/node-ports':
         specifier: workspace:^
+        version: link:../kubernetes-objects
+      '@quorate/member':
+        specifier: workspace:*
+        version: link:../member
+      '@quorate/mvcc-store':
+        specifier: workspace:*
+        version: link:../mvcc-store
+      '@quorate/node-ports':
+        specifier: workspace:*
         version: link:../node-ports
       '@quorate/ports':
         specifier: workspace:*
@@ -486,58 +418,52 @@ importers:
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
+      '@quorate/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
       '@quorate/snapshot':
         specifier: workspace:*
         version: link:../snapshot
+      '@quorate/wal':
+        specifier: workspace:*
+        version: link:../wal
       diff:
         specifier: 9.0.0
         version: 9.0.0
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+    devDependencies:
+      '@quorate/backup-s3':
+        specifier: workspace:*
+        version: link:../backup-s3
 
   packages/diagnosis:
     dependencies:
-      '@quorate/ports':
+      '@quorate/go-text':
         specifier: workspace:*
-        version: link:../ports
+        version: link:../go-text
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
 
-  packages/discovery:
+  packages/go-net:
     dependencies:
-      '@quorate/certificates':
-        specifier: workspace:^
-        version: link:../certificates
+      '@quorate/go-text':
+        specifier: workspace:*
+        version: link:../go-text
       '@quorate/node-ports':
         specifier: workspace:*
         version: link:../node-ports
-      '@quorate/ports':
-        specifier: workspace:*
-        version: link:../ports
     devDependencies:
+      '@quorate/real-etcd':
+        specifier: workspace:*
+        version: link:../../tools/real-etcd
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
 
-  packages/failpoints:
-    dependencies:
-      '@quorate/go-duration':
-        specifier: workspace:^
-        version: link:../go-duration
-      '@quorate/ports':
-        specifier: workspace:^
-        version: link:../ports
-    devDependencies:
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../simulated-ports
-      fast-check:
-        specifier: 4.10.2
-        version: 4.10.2
-
-  packages/go-duration:
+  packages/go-text:
     devDependencies:
       fast-check:
         specifier: 4.10.2
@@ -545,9 +471,12 @@ importers:
 
   packages/grpc-server:
     dependencies:
-      '@quorate/certificates':
-        specifier: workspace:^
-        version: link:../certificates
+      '@quorate/go-net':
+        specifier: workspace:*
+        version: link:../go-net
+      '@quorate/go-text':
+        specifier: workspace:*
+        version: link:../go-text
       '@quorate/http2':
         specifier: workspace:^
         version: link:../http2
@@ -557,9 +486,9 @@ importers:
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
-      '@quorate/sharing':
-        specifier: workspace:^
-        version: link:../sharing
+      '@quorate/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
     devDependencies:
       '@grpc/grpc-js':
         specifier: 1.14.7
@@ -583,31 +512,6 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
 
-  packages/lease:
-    dependencies:
-      '@quorate/bbolt':
-        specifier: workspace:^
-        version: link:../bbolt
-      '@quorate/mvcc-store':
-        specifier: workspace:*
-        version: link:../mvcc-store
-      '@quorate/ports':
-        specifier: workspace:^
-        version: link:../ports
-      '@quorate/protocol':
-        specifier: workspace:^
-        version: link:../protocol
-      '@quorate/sharing':
-        specifier: workspace:^
-        version: link:../sharing
-    devDependencies:
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../simulated-ports
-      fast-check:
-        specifier: 4.10.2
-        version: 4.10.2
-
   packages/linearizability:
     devDependencies:
       fast-check:
@@ -616,9 +520,6 @@ importers:
 
   packages/member:
     dependencies:
-      '@quorate/auth':
-        specifier: workspace:^
-        version: link:../auth
       '@quorate/backup':
         specifier: workspace:*
         version: link:../backup
@@ -628,12 +529,9 @@ importers:
       '@quorate/diagnosis':
         specifier: workspace:*
         version: link:../diagnosis
-      '@quorate/go-duration':
-        specifier: workspace:^
-        version: link:../go-duration
-      '@quorate/lease':
-        specifier: workspace:^
-        version: link:../lease
+      '@quorate/go-text':
+        specifier: workspace:*
+        version: link:../go-text
       '@quorate/mvcc-store':
         specifier: workspace:*
         version: link:../mvcc-store
@@ -646,9 +544,9 @@ importers:
       '@quorate/raft':
         specifier: workspace:^
         version: link:../raft
-      '@quorate/sharing':
-        specifier: workspace:^
-        version: link:../sharing
+      '@quorate/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
       '@quorate/snapshot':
         specifier: workspace:*
         version: link:../snapshot
@@ -656,15 +554,6 @@ importers:
         specifier: workspace:*
         version: link:../wal
     devDependencies:
-      '@quorate/node-ports':
-        specifier: workspace:*
-        version: link:../node-ports
-      '@quorate/real-etcd':
-        specifier: workspace:*
-        version: link:../../tools/real-etcd
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../simulated-ports
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
@@ -675,21 +564,18 @@ importers:
         specifier: workspace:^
         version: link:../bbolt
       '@quorate/crc32c':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../crc32c
       '@quorate/ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
-      '@quorate/sharing':
-        specifier: workspace:^
-        version: link:../sharing
-    devDependencies:
-      '@quorate/simulated-ports':
+      '@quorate/scheduler':
         specifier: workspace:*
-        version: link:../simulated-ports
+        version: link:../scheduler
+    devDependencies:
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
@@ -697,43 +583,8 @@ importers:
   packages/node-ports:
     dependencies:
       '@quorate/ports':
-        specifier: workspace:^
-        version: link:../ports
-    devDependencies:
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../simulated-ports
-
-  packages/peer:
-    dependencies:
-      '@quorate/certificates':
-        specifier: workspace:^
-        version: link:../certificates
-      '@quorate/go-duration':
-        specifier: workspace:^
-        version: link:../go-duration
-      '@quorate/http2':
-        specifier: workspace:*
-        version: link:../http2
-      '@quorate/ports':
         specifier: workspace:*
         version: link:../ports
-      '@quorate/protocol':
-        specifier: workspace:*
-        version: link:../protocol
-      '@quorate/sharing':
-        specifier: workspace:^
-        version: link:../sharing
-    devDependencies:
-      '@quorate/node-ports':
-        specifier: workspace:*
-        version: link:../node-ports
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../simulated-ports
-      fast-check:
-        specifier: 4.10.2
-        version: 4.10.2
 
   packages/ports:
     devDependencies:
@@ -753,30 +604,20 @@ importers:
   packages/raft:
     dependencies:
       '@quorate/ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
     devDependencies:
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
 
-  packages/sharing:
+  packages/scheduler:
     dependencies:
       '@quorate/ports':
-        specifier: workspace:^
-        version: link:../ports
-    devDependencies:
-      '@quorate/simulated-ports':
         specifier: workspace:*
-        version: link:../simulated-ports
-
-  packages/simulated-ports:
-    dependencies:
-      '@quorate/ports':
-        specifier: workspace:^
         version: link:../ports
 
   packages/snapshot:
@@ -785,17 +626,20 @@ importers:
         specifier: workspace:*
         version: link:../bbolt
       '@quorate/crc32c':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../crc32c
+      '@quorate/go-text':
+        specifier: workspace:*
+        version: link:../go-text
       '@quorate/ports':
         specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../protocol
-      '@quorate/sharing':
-        specifier: workspace:^
-        version: link:../sharing
+      '@quorate/scheduler':
+        specifier: workspace:*
+        version: link:../scheduler
       '@quorate/wal':
         specifier: workspace:*
         version: link:../wal
@@ -806,9 +650,6 @@ importers:
       '@quorate/real-etcd':
         specifier: workspace:*
         version: link:../../tools/real-etcd
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../simulated-ports
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
@@ -834,21 +675,18 @@ importers:
   packages/wal:
     dependencies:
       '@quorate/crc32c':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../crc32c
       '@quorate/ports':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ports
       '@quorate/protocol':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../protocol
     devDependencies:
       '@quorate/node-ports':
         specifier: workspace:*
         version: link:../node-ports
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../simulated-ports
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
@@ -925,6 +763,9 @@ importers:
       '@quorate/e2e':
         specifier: workspace:*
         version: link:../e2e
+      '@quorate/ports':
+        specifier: workspace:*
+        version: link:../../packages/ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../../packages/protocol
@@ -934,9 +775,6 @@ importers:
       '@quorate/server':
         specifier: workspace:*
         version: link:../../apps/server
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../../packages/simulated-ports
 
   tools/documents:
     dependencies:
@@ -965,15 +803,15 @@ importers:
       '@quorate/bbolt':
         specifier: workspace:*
         version: link:../../packages/bbolt
-      '@quorate/certificates':
-        specifier: workspace:*
-        version: link:../../packages/certificates
       '@quorate/client':
         specifier: workspace:*
         version: link:../../packages/client
       '@quorate/diagnosis':
         specifier: workspace:*
         version: link:../../packages/diagnosis
+      '@quorate/go-net':
+        specifier: workspace:*
+        version: link:../../packages/go-net
       '@quorate/kubernetes-objects':
         specifier: workspace:*
         version: link:../../packages/kubernetes-objects
@@ -995,6 +833,9 @@ importers:
       '@quorate/server':
         specifier: workspace:*
         version: link:../../apps/server
+      '@quorate/wal':
+        specifier: workspace:*
+        version: link:../../packages/wal
       axe-core:
         specifier: 4.14.1
         version: 4.14.1
@@ -1018,9 +859,6 @@ importers:
 
   tools/simulator:
     dependencies:
-      '@quorate/auth':
-        specifier: workspace:*
-        version: link:../../packages/auth
       '@quorate/backup':
         specifier: workspace:*
         version: link:../../packages/backup
@@ -1045,9 +883,6 @@ importers:
       '@quorate/http2':
         specifier: workspace:*
         version: link:../../packages/http2
-      '@quorate/lease':
-        specifier: workspace:*
-        version: link:../../packages/lease
       '@quorate/linearizability':
         specifier: workspace:*
         version: link:../../packages/linearizability
@@ -1066,15 +901,12 @@ importers:
       '@quorate/raft':
         specifier: workspace:*
         version: link:../../packages/raft
+      '@quorate/scheduler':
+        specifier: workspace:*
+        version: link:../../packages/scheduler
       '@quorate/server':
         specifier: workspace:*
         version: link:../../apps/server
-      '@quorate/sharing':
-        specifier: workspace:*
-        version: link:../../packages/sharing
-      '@quorate/simulated-ports':
-        specifier: workspace:*
-        version: link:../../packages/simulated-ports
       '@quorate/snapshot':
         specifier: workspace:*
         version: link:../../packages/snapshot

@@ -11,7 +11,7 @@ const files = globSync(['{packages,apps,tools}/*/src/**/*.test.ts', 'scripts/qua
 /** Vite compiles the console's pages, and replaces modules by mocks or mutants. */
 const needsVite = (file: string) =>
   process.env.QUORATE_MUTANT !== undefined ||
-  file.startsWith('apps/console/') ||
+  file.startsWith('packages/console/') ||
   /\bvi\.(mock|resetModules)\(/.test(readFileSync(join(root, file), 'utf8'));
 
 function project(name: string, include: string[], more: object) {

@@ -65,7 +65,7 @@ async function bundlePrograms(code) {
       alias: {
         'jsonc-parser': 'jsonc-parser/lib/esm/main.js',
         [nativePackage]: join(parts, 'bcrypt.mjs'),
-        [join(root, 'apps/console/dist/server/page-folder.js')]: join(parts, 'page-folder.mjs'),
+        [join(root, 'packages/console/dist/server/page-folder.js')]: join(parts, 'page-folder.mjs'),
       },
     },
     logLevel: 'warn',
@@ -157,7 +157,7 @@ try {
     execArgv: ['--disable-sigusr1', '--max-semi-space-size=8', '--concurrent-marking-max-worker-num=1'],
     assets: {
       ...assetsOf(code),
-      ...assetsOf(join(root, 'apps/console/dist/page'), 'page/'),
+      ...assetsOf(join(root, 'packages/console/dist/page'), 'page/'),
       'load.cjs': join(parts, 'load.cjs'),
       'bcrypt.node': native,
     },

@@ -82,8 +82,8 @@ if (!isInstalling()) {
   const { peerDependencies: optional } = all.find(({ manifest }) => manifest.name === '@quorate/server').manifest;
   for (const published of all.filter(({ manifest }) => !(manifest.name in optional))) {
     copyPublished(published);
-    const { name, publishConfig } = published.manifest;
-    for (const entry of Object.keys(publishConfig.exports).filter((path) => !path.startsWith('./internal'))) {
+    const { name, internal, publishConfig } = published.manifest;
+    for (const entry of internal ? [] : Object.keys(publishConfig.exports ?? {})) {
       writeEntry(posix.join(basename(name), entry), [posix.join(name, entry)]);
     }
   }

@@ -1,14 +1,14 @@
 // Raises the versions of the packages that the changesets name, and of those that need them, and writes their
 // changelogs. Commits nothing.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root, run } from './workspace.mjs';
+import { publishedPackages, root, run } from './workspace.mjs';
 
 /** Files that name the server's version: the bundled programs read their own from their sources. */
 const versioned = [
   'apps/server/src/version.ts',
-  'apps/ctl/src/program-works.ts',
+  'apps/ctl/src/version.ts',
   'deploy/helm/quorate/Chart.yaml',
   'deploy/kubernetes/quorate.yaml',
   'deploy/shadow/kubeadm.yaml',
@@ -19,6 +19,10 @@ const versioned = [
 const readVersion = () => JSON.parse(readFileSync(join(root, 'apps/server/package.json'), 'utf8')).version;
 const earlier = readVersion();
 run('changeset', ['version']);
+// Nobody installs an internal package, so nobody looks for its changelog.
+for (const { path, manifest } of publishedPackages()) {
+  if (manifest.internal) rmSync(join(path, 'CHANGELOG.md'), { force: true });
+}
 const version = readVersion();
 const manifest = join(root, 'package.json');
 writeFileSync(manifest, readFileSync(manifest, 'utf8').replace(/("version": )".*"/, `$1"${version}"`));

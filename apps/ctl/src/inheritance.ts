@@ -1,5 +1,5 @@
 import { lstatSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import { losslessText } from '@quorate/ports/internal';
+import { losslessText } from '@quorate/go-text';
 
 // What this process got from its parent, and Node does not pass on faithfully. Only Linux has the originals.
 

@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { programWorks } from './program-works.ts';
+import { version } from './version.ts';
 
 it('the version is that of the package', () => {
   const manifest = JSON.parse(readFileSync(join(import.meta.dirname, '../package.json'), 'utf8'));
-  expect(programWorks.version).toBe(manifest.version);
+  expect(version).toBe(manifest.version);
 });
 
 it('an old Node.js is told which one is needed', () => {

@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
 import { loadTool, processIo, runCtl } from '@quorate/ctl';
-import { replaceNodeLookups } from '@quorate/discovery/internal';
-import { endBySignal, endProgram, ignoreSignalsLikeGo } from '@quorate/node-ports';
+import { replaceNodeLookups } from '@quorate/go-net';
+import { endBySignal, endProgram, ignoreSignalsLikeGo } from '@quorate/node-ports/process';
 import { exactArguments, exactEnvironment, inheritedDescriptors } from './inheritance.ts';
-import { programWorks } from './program-works.ts';
+import { version } from './version.ts';
 
 /** The exit status of a command that was interrupted while it waited. */
 const interruptedStatus = 5;
@@ -21,7 +21,7 @@ export async function start(): Promise<never> {
     const stderr = 'Error: an argument is not valid UTF-8, or contains U+FFFD. Use txn or standard input\n';
     return await endProgram(badArgumentsStatus, { stderr });
   }
-  const status = await runCtl(await loadTool(name, programWorks), args, io);
+  const status = await runCtl(await loadTool(name, version), args, io);
   if (status === interruptedStatus && io.interrupted.aborted) endBySignal(io.interrupted.reason, status);
   process.exit(status);
 }

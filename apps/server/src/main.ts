@@ -27,9 +27,9 @@ if (process.execArgv.includes('--concurrent-marking-max-worker-num=1')) {
 }
 
 // Loaded on demand, because an older Node would fail on the syntax of these files before the message above is printed.
-const { ignoreSignalsLikeGo } = await import('@quorate/node-ports');
+const { ignoreSignalsLikeGo } = await import('@quorate/node-ports/process');
 ignoreSignalsLikeGo();
-(await import('@quorate/discovery/internal')).replaceNodeLookups();
+(await import('@quorate/go-net')).replaceNodeLookups();
 (await import('./process/return-memory.ts')).limitArenas();
 const { tuneCollector, upkeepWatch } = await import('./process/tune-collector.ts');
 const [subCommand, ...words] = process.argv.slice(2);

@@ -1,4 +1,4 @@
-import { etcdVersion } from '@quorate/protocol';
+import { etcdVersion } from '@quorate/protocol/conventions';
 
 /** The version in package.json, which is not available to a bundle. `npm run release:version` writes both. */
 const packageVersion = '0.4.0';

@@ -2,8 +2,7 @@ import { request as requestPlain } from 'node:http';
 import { Agent, type RequestOptions, request as requestEncrypted } from 'node:https';
 import { isIPv6 } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { withChosenOptions } from '@quorate/certificates/internal';
-import { proxyUrlFor } from '@quorate/certificates/internal/proxy';
+import { proxyUrlFor, withChosenOptions } from '@quorate/go-net';
 
 /** As in the agent that AWS's client would make. */
 const socketsMax = 50;

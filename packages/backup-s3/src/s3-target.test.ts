@@ -6,7 +6,7 @@ import { type AddressInfo, connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
-import { createCertificate } from '@quorate/certificates';
+import { createCertificate } from '@quorate/go-net';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { openS3Target } from './s3-target.ts';
 import { MockService, refuse } from './testdata/mock-service.ts';

@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { getCACertificates, setDefaultCACertificates } from 'node:tls';
-import { createCertificate } from '@quorate/certificates';
+import { createCertificate } from '@quorate/go-net';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { openS3Target } from './s3-target.ts';
 import { MockService } from './testdata/mock-service.ts';

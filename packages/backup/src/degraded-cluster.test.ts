@@ -1,4 +1,4 @@
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
 import { PastMoments } from './restore/past-moments.ts';

@@ -1,4 +1,4 @@
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import { describe, expect, it, vi } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
 import { newTimeline, segmentName } from './catalog/names.ts';

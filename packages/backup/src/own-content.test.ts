@@ -1,5 +1,5 @@
 import { silentLogger } from '@quorate/ports';
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
 import { PastMoments } from './restore/past-moments.ts';

@@ -1,6 +1,6 @@
 import fs from 'node:fs/promises';
 import nodePath from 'node:path';
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ReadBucket } from './api/bucket.ts';

@@ -1,4 +1,4 @@
-import { SeededRandom, type SimulatedDisk } from '@quorate/simulated-ports';
+import { SeededRandom, type SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it, vi } from 'vitest';
 import type { DatabaseCopy } from './copy.ts';
 import { Database } from './database.ts';

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { Database } from './database.ts';
 import { hashOf } from './testdata/hash-of.ts';

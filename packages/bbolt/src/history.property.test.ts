@@ -1,5 +1,5 @@
 import { turnKnobs } from '@quorate/ports';
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { ReadTransaction } from './api/transaction.ts';
 import { Database } from './database.ts';

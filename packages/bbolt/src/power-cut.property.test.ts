@@ -1,5 +1,5 @@
 import { turnKnobs } from '@quorate/ports';
-import { type Fault, SeededRandom, SimulatedDisk, type Survival } from '@quorate/simulated-ports';
+import { type Fault, SeededRandom, SimulatedDisk, type Survival } from '@quorate/ports/simulated';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Database } from './database.ts';
 import { DatabaseError } from './database-error.ts';

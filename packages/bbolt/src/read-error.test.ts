@@ -1,4 +1,4 @@
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { Database } from './database.ts';
 import { mutate } from './testdata/history.ts';

@@ -6,14 +6,9 @@ import {
   formatTime,
   heldMany,
   laggingRevisions,
-} from '@quorate/diagnosis/internal';
-import {
-  type ActivityCaller,
-  type ActivityLoad,
-  type ActivityPrefix,
-  type ActivityStatusResponse,
-  weightOf,
-} from '@quorate/protocol/internal';
+} from '@quorate/diagnosis';
+import type { ActivityCaller, ActivityLoad, ActivityPrefix, ActivityStatusResponse } from '@quorate/protocol';
+import { weightOf } from '@quorate/protocol/conventions';
 
 export type MemberActivity = Omit<ActivityStatusResponse, 'header'>;
 

@@ -1,4 +1,4 @@
-import { keyAfter } from '@quorate/protocol/internal';
+import { keyAfter } from '@quorate/protocol/conventions';
 import { compareBytes, isOpenEnd } from '@quorate/protocol/key-order';
 
 type Bytes = Uint8Array<ArrayBuffer>;

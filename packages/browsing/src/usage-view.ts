@@ -1,5 +1,5 @@
-import { formatBytes, formatCount, formatDuration, formatShare, plural } from '@quorate/diagnosis/internal';
-import { adviceOf, spaceAdvice } from '@quorate/diagnosis/internal/conditions';
+import { formatBytes, formatCount, formatDuration, formatShare, plural } from '@quorate/diagnosis';
+import { adviceOf, spaceAdvice } from '@quorate/diagnosis/conditions';
 import { lastWriterOf, metadataOf } from '@quorate/kubernetes-objects';
 import type { KeyUsage, UsageResponse } from '@quorate/protocol';
 

@@ -1,4 +1,4 @@
-import { type OptionNames, optionProblem } from '@quorate/protocol/internal';
+import { type OptionNames, optionProblem } from '@quorate/go-text';
 import type { CacheOptions } from './cache/cache.ts';
 import { callOptionNames as call, streamOptionNames } from './connection/call-options.ts';
 import type { ClientOptions, TlsOptions } from './connection/client-options.ts';

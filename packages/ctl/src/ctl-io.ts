@@ -1,6 +1,5 @@
 import type { Readable } from 'node:stream';
-import { visibleText } from '@quorate/ports/internal';
-import { losslessBytes } from './text/lossless-bytes.ts';
+import { losslessBytes, visibleText } from '@quorate/go-text';
 
 /** An output stream of a tool. */
 export interface CtlOutput {

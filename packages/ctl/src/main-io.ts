@@ -1,4 +1,5 @@
-import { endsWithTerminal, ProgramOutput } from '@quorate/node-ports';
+import { ProgramOutput } from '@quorate/node-ports';
+import { endsWithTerminal } from '@quorate/node-ports/process';
 import type { CtlIo } from './ctl-io.ts';
 
 /** The process that a tool runs in. The first interrupt lets the command finish, the second ends the process. */

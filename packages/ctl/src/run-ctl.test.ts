@@ -5,13 +5,8 @@ import { setFlagsFromEnvironment } from './arguments/flags-from-environment.ts';
 import { parseFlags } from './arguments/parse-flags.ts';
 import { type CtlIo, type CtlOutput, noOutput } from './ctl-io.ts';
 import { runCtl } from './run-ctl.ts';
-import type { DatabaseWorks } from './tools/database-commands.ts';
 import { clusterFlags } from './tools/global-flags.ts';
 import { loadTool, type ToolName } from './tools/load-tool.ts';
-import type { ProgramWorks } from './tools/quoratectl.ts';
-
-const notCalled = () => Promise.reject(new Error('what the program brings along is not called here'));
-const works: ProgramWorks = { defrag: notCalled, hashKv: notCalled, migrate: notCalled, console: notCalled };
 
 class Collected implements CtlOutput {
   readonly isTerminal = false;
@@ -32,17 +27,9 @@ async function run(
 ) {
   const [stdout, stderr] = [new Collected(), new Collected()];
   const io = { stdin: Readable.from([]), stdout, stderr, env, interrupted };
-  const code = await runCtl(await loadTool(name, works), typed, io);
+  const code = await runCtl(await loadTool(name), typed, io);
   return { code, stdout: stdout.text, stderr: stderr.text };
 }
-
-it('a program that brings no web console has the other commands', async () => {
-  const { console: _, ...databaseWorks } = works;
-  const { root } = await loadTool('quoratectl', databaseWorks satisfies DatabaseWorks);
-  const names = root.subcommands?.map(({ name }) => name);
-  expect(names).toContain('hashkv');
-  expect(names).not.toContain('console');
-});
 
 it('warns before it deletes all keys between two', async () => {
   const { code, stderr } = await run('etcdctl', ['del', 'a', 'b'], {}, AbortSignal.abort());
@@ -154,7 +141,7 @@ it('is done when its output has been taken', async () => {
   });
   const interrupted = new AbortController().signal;
   const io = { stdin: Readable.from([]), stdout: output('stdout'), stderr: output('stderr'), env: {}, interrupted };
-  expect(await runCtl(await loadTool('etcdctl', works), ['version'], io)).toBe(0);
+  expect(await runCtl(await loadTool('etcdctl'), ['version'], io)).toBe(0);
   expect(taken).toEqual(['stdout', 'stderr']);
 });
 

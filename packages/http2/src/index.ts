@@ -27,4 +27,5 @@ export { defaultLimits, type Http2Limits } from './limits/http2-limits.ts';
 // For tests and other byte streams.
 
 export { memoryTransportPair } from './transport/memory-transport.ts';
+export { readSocket } from './transport/read-socket.ts';
 export type { Transport, TransportHandler } from './transport/transport.ts';

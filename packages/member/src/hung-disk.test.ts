@@ -1,4 +1,4 @@
-import type { DiskOperation } from '@quorate/simulated-ports';
+import type { DiskOperation } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { TestCluster, type TestMember } from './testdata/test-cluster.ts';
 

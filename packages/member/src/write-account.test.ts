@@ -1,7 +1,7 @@
-import { nobody } from '@quorate/auth';
 import { PutRequest } from '@quorate/protocol';
-import { Account } from '@quorate/sharing';
+import { Account } from '@quorate/scheduler';
 import { expect, it, vi } from 'vitest';
+import { nobody } from './state/auth/caller.ts';
 import { TestCluster } from './testdata/test-cluster.ts';
 
 it("tells the meter of a write's account how long applying took", async () => {

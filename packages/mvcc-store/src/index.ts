@@ -9,21 +9,8 @@ export {
 } from './backend/backend.ts';
 export { type CompactionHash, isCompacting } from './compaction/past-compactions.ts';
 export type { RangeHash, RevisionRange } from './hash/range-hashes.ts';
-export { leaseGrantCost, putCost, txnCost } from './quota.ts';
-export { sortAsGoDoes } from './range/go-sort.ts';
 export { RestoredKeys } from './restore/restored-keys.ts';
-export {
-  type AnswerHeader,
-  deleteRangeAnswer,
-  encodeDeleteRangeResponse,
-  encodePutResponse,
-  encodeRangeResponse,
-  encodeTxnResponse,
-  rangeResponseInSlices,
-  rangeResponseParts,
-  responseSize,
-  txnAnswer,
-} from './result/encode-response.ts';
+export { encodeRangeResponse } from './result/encode-response.ts';
 export type {
   DeleteRangeResult,
   HashKvResult,
@@ -37,11 +24,10 @@ export { Store } from './store/store.ts';
 export type { StoreCounters } from './store/store-counters.ts';
 export type { StoreOptions } from './store/store-options.ts';
 export { StoreError, type StoreErrorCode } from './store-error.ts';
-export type { CountedUsage, UsageQuery } from './usage/count-usage.ts';
 
 // Watching keys.
 
-export type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol';
+export type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol/conventions';
 export { type WatchCounts, WatchHub, type WatchHubOptions } from './watch/watch-hub.ts';
 
 // For the lease keeper and for listeners to every change.

@@ -1,6 +1,6 @@
 import { Database } from '@quorate/bbolt';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it, vi } from 'vitest';
 import { Listener } from './testdata/listener.ts';
 import { put, range } from './testdata/requests.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { DiskError } from '@quorate/ports';
-import { diskChecks } from '@quorate/simulated-ports';
+import { diskChecks } from '@quorate/ports/simulated';
 import { afterAll, describe, expect, it } from 'vitest';
 import { toDiskError } from './disk-error.ts';
 import { lockByProcessId } from './file-lock.ts';

@@ -1,6 +1,6 @@
 /**
  * The names of all failpoints. They are etcd's, as far as this code has an equivalent.
- * `packages/failpoints/failpoints.md` says how to set them.
+ * `apps/server/failpoints.md` says how to set them.
  *
  * At these, `return` stops the member with a `fatal` line and status 1, and `sleep` delays whatever waits for the step:
  *

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { DiskError, silentLogger } from './index.ts';
+import { DiskError } from './disk.ts';
+import { silentLogger } from './logger.ts';
 
 it('a disk error says what failed where, and keeps what the system said', () => {
   const cause = new Error('ENOSPC');

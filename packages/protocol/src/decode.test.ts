@@ -15,14 +15,12 @@ import {
   RequestOp,
   ResponseHeader,
   recursionLimit,
-  skipField,
   TxnRequest,
-  tagOf,
-  varintSize,
   WatchCreateRequest,
-  wireType,
-  writeVarint,
 } from './index.ts';
+import { skipField } from './wire/skip.ts';
+import { tagOf, wireType } from './wire/wire-type.ts';
+import { varintSize, writeVarint } from './wire/write-varint.ts';
 
 const hex = (text: string) => new Uint8Array(Buffer.from(text.replaceAll(' ', ''), 'hex'));
 

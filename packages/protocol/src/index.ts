@@ -11,43 +11,9 @@ export { DecodeError, type DecodeErrorCode } from './decode-error.ts';
 export { RequestError } from './errors/request-error.ts';
 export { knownErrors, type ServerErrorCode, serverErrors } from './errors/server-errors.ts';
 export { StatusCode, statusCodeNames } from './errors/status-code.ts';
-export {
-  clusterVersionMin,
-  clusterVersionOf,
-  compareVersions,
-  etcdApiVersion,
-  etcdVersion,
-  formatMinorVersion,
-  formatVersion,
-  parseVersion,
-  type SemanticVersion,
-} from './etcd-version.ts';
-export { type Founder, foundingEntries, foundingTerm } from './founding-entries.ts';
 export { services } from './gen/services.ts';
-export { hex16, hexId, parseHexId, parseHexPair } from './hex-id.ts';
-export type { PeerHandler, SnapshotBody } from './interfaces/peer-handler.ts';
-export { unpackEvents } from './interfaces/unpack-events.ts';
-export type {
-  PackedEvents,
-  StreamedEvents,
-  WatcherOptions,
-  WatchSink,
-  WatchSource,
-} from './interfaces/watch-source.ts';
 export { isOpenEnd, prefixEnd } from './key-order.ts';
-export { isLocalKind } from './local-message-kinds.ts';
 export { methods } from './methods.ts';
-export { requestText } from './request-text.ts';
-export {
-  isRevisionKey,
-  isTombstoneKey,
-  mainOf,
-  revisionKey,
-  revisionKeyBytes,
-  subOf,
-  tombstoneKey,
-  writeRevisionKey,
-} from './revision-key.ts';
 
 // The client API.
 
@@ -292,28 +258,17 @@ export {
 
 // For encoding and decoding messages by hand.
 
-export { allocate } from './wire/allocate.ts';
-export { ByteQueue } from './wire/byte-queue.ts';
-export { copyBytes, delimitedSize, emptyBytes, writeBytes } from './wire/bytes.ts';
-export { cursor } from './wire/cursor.ts';
-export {
-  readInt64,
-  readInt64Bigint,
-  readInt64Saturating,
-  readUint64,
-  readUint64Bigint,
-  readUint64Saturating,
-} from './wire/read-integer.ts';
-export { readBool, readInt32, readLength, readTag, readUint32, readVarint64 } from './wire/read-varint.ts';
-export { takeRoom } from './wire/room-around.ts';
-export { recursionLimit, skipField } from './wire/skip.ts';
-export { readString, utf8Size, writeString } from './wire/text.ts';
-export { fieldTag, tagOf, wireType } from './wire/wire-type.ts';
-export {
-  varintSize,
-  varintSize64,
-  varintSizeBigint,
-  writeVarint,
-  writeVarint64,
-  writeVarintBigint,
-} from './wire/write-varint.ts';
+export type {
+  ActivityCaller,
+  ActivityClient,
+  ActivityHolder,
+  ActivityLag,
+  ActivityLoad,
+  ActivityPrefix,
+  ActivityRevokeRequest,
+  ActivitySlowRequest,
+  ActivityStatusRequest,
+  ActivityStatusResponse,
+} from './gen/activity.ts';
+export { emptyBytes } from './wire/bytes.ts';
+export { recursionLimit } from './wire/skip.ts';

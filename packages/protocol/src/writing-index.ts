@@ -10,7 +10,6 @@ export {
   isAsWritten,
   type KeyStore,
   readKeys,
-  type StoredKey,
   type WriteOptions,
   type WriteReport,
   type WriteStep,

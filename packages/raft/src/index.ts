@@ -37,7 +37,7 @@ export { majorityOf } from './quorum/quorum.ts';
 
 // For transports and storage threads.
 
-export { isLocalKind } from '@quorate/protocol';
+export { isLocalKind } from '@quorate/protocol/conventions';
 export { payloadSizeOfAll } from './message/entry-size.ts';
 export {
   isLocalMessage,

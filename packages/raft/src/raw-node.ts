@@ -5,13 +5,10 @@ import {
   type ConfState,
   type Entry,
   EntryType,
-  type Founder,
-  foundingEntries,
-  foundingTerm,
-  isLocalKind,
   MessageType,
   type RaftMessage,
 } from '@quorate/protocol';
+import { type Founder, foundingEntries, foundingTerm, isLocalKind } from '@quorate/protocol/conventions';
 import { confChangeEntry } from './confchange/conf-change.ts';
 import { type RaftConfig, resolveConfig } from './config.ts';
 import { Raft } from './core/raft.ts';

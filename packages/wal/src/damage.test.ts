@@ -1,5 +1,5 @@
+import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import { ConfState, Entry } from '@quorate/protocol';
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { readWal, Wal, WalError } from './index.ts';
 import { directory, isSame, metadata, openAll, origin, someEntries } from './testdata/history.ts';

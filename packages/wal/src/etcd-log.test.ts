@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { InternalRaftRequest } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
 import { beforeEach, expect, it } from 'vitest';
 import { readWal, validSnapshotRecords, Wal } from './index.ts';
 import { directory, origin } from './testdata/history.ts';

@@ -1,4 +1,3 @@
-import type { Entry } from '@quorate/protocol';
 import {
   type DiskOperation,
   type Fault,
@@ -6,7 +5,8 @@ import {
   SeededRandom,
   SimulatedDisk,
   VirtualClock,
-} from '@quorate/simulated-ports';
+} from '@quorate/ports/simulated';
+import type { Entry } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { Wal } from './index.ts';
 import { directory, History, metadata, openAll, origin, someEntries } from './testdata/history.ts';

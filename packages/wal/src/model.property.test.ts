@@ -1,8 +1,8 @@
+import { largeValueSizes, SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import type { Entry, HardState } from '@quorate/protocol';
-import { largeValueSizes, SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { Wal } from './index.ts';
-import { committedEntries } from './internal.ts';
+import { committedEntries } from './replay/committed-entries.ts';
 import { directory, metadata, origin, someEntries } from './testdata/history.ts';
 import { inspectWal } from './testdata/inspect-wal.ts';
 

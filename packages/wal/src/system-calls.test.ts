@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { FileThread, MemberDisk } from '@quorate/node-ports/internal';
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { FileThread, MemberDisk } from '@quorate/node-ports/process';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { afterEach, expect, it, vi } from 'vitest';
 import { Wal } from './index.ts';
 import { directory, metadata, openAll, someEntries } from './testdata/history.ts';

@@ -1,5 +1,5 @@
+import { largeValueSizes, SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import { Entry } from '@quorate/protocol';
-import { largeValueSizes, SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { Wal } from './index.ts';
 import { directory, metadata } from './testdata/history.ts';

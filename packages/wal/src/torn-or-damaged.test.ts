@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import { Entry } from '@quorate/protocol';
-import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { readWal, Wal } from './index.ts';
 import { directory, metadata, openAll, origin, someEntries } from './testdata/history.ts';

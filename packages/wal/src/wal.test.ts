@@ -1,5 +1,5 @@
+import { type DiskOperation, SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import { ConfState, Entry, type HardState } from '@quorate/protocol';
-import { type DiskOperation, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { hasWal, readWal, validSnapshotRecords, Wal } from './index.ts';
 import { directory, metadata, openAll, origin, someEntries } from './testdata/history.ts';

@@ -13,11 +13,11 @@ export interface EntryPoint {
 
 interface Manifest {
   readonly name: string;
-  readonly private?: boolean;
+  readonly internal?: boolean;
   readonly exports?: Readonly<Record<string, { readonly types?: string }>>;
 }
 
-/** Lists the modules of all published packages in a checkout, except `internal`, which promises nothing. */
+/** Lists the modules of all public packages in a checkout. */
 export function entryPoints(root: string): readonly EntryPoint[] {
   return ['packages', 'apps'].flatMap((parent) =>
     readdirSync(join(root, parent))
@@ -28,10 +28,10 @@ export function entryPoints(root: string): readonly EntryPoint[] {
 
 function entryPointsOf(folder: string): readonly EntryPoint[] {
   const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
-  if (manifest.private === true) return [];
+  if (manifest.internal === true) return [];
   const packageName = manifest.name.replace('@quorate/', '');
   return Object.entries(manifest.exports ?? {}).flatMap(([path, { types }]) =>
-    types === undefined || path.startsWith('./internal')
+    types === undefined
       ? []
       : [{ name: path.replace('.', packageName).replaceAll('/', '-'), folder, declarations: join(folder, types) }],
   );

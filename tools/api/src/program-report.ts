@@ -1,7 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { type CommandSpec, loadTool, toolNames } from '@quorate/ctl';
-import { programWorks } from '@quorate/quoratectl';
 import { startMember } from '@quorate/server';
 
 const server = fileURLToPath(new URL('../../../bin/quorate', import.meta.url));
@@ -18,7 +17,7 @@ function serverFlags(): readonly string[] {
 }
 
 async function commandLines(): Promise<readonly string[]> {
-  const tools = await Promise.all(toolNames.map((name) => loadTool(name, programWorks)));
+  const tools = await Promise.all(toolNames.map((name) => loadTool(name)));
   return tools.flatMap(({ name, root }) => commandsBelow(root, name));
 }
 

@@ -12,7 +12,7 @@ import {
   services,
   TxnRequest,
 } from '@quorate/protocol';
-import { type UnsafeWrite, unsafeWrites } from '@quorate/protocol/internal';
+import { type UnsafeWrite, unsafeWrites } from '@quorate/protocol/conventions';
 import { findRealEtcd, freePort } from '@quorate/real-etcd';
 import { describe, expect, it, vi } from 'vitest';
 import { enableAuth, hasGaps, setNoSpace } from './mixed/run-mixed.ts';

@@ -6,7 +6,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { etcdApiVersion, etcdVersion } from '@quorate/protocol';
+import { etcdApiVersion, etcdVersion } from '@quorate/protocol/conventions';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { singleFile } from './acceptance/artifact.ts';
 import { describeAcceptance } from './acceptance/describe-acceptance.ts';

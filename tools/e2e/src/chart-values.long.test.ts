@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readConfig } from '@quorate/server';
+import { readConfig } from '@quorate/server/parts';
 import { afterAll, describe, expect, it } from 'vitest';
 import { renderIn } from './deploy/api-server.ts';
 import { findHelm, parseManifests, problemsOf, render } from './deploy/manifests.ts';

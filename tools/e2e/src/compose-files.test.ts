@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readConfig } from '@quorate/server';
+import { readConfig } from '@quorate/server/parts';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { inRepository } from './programs/repository.ts';

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { EtcdClient } from '@quorate/client';
-import { AuthUser, KeyValue, revisionKey } from '@quorate/protocol';
+import { AuthUser, KeyValue } from '@quorate/protocol';
+import { revisionKey } from '@quorate/protocol/conventions';
 import { it } from 'vitest';
 import { Authority, tlsFlags } from './cluster/certificates.ts';
 import { stopAndChange, stopAndEdit } from './damage/stop-and-change.ts';

@@ -5,7 +5,7 @@ import { chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { etcdVersion } from '@quorate/protocol';
+import { etcdVersion } from '@quorate/protocol/conventions';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Container, type Image, makeImage } from './deploy/container.ts';
 import type { Manifest } from './deploy/manifests.ts';

@@ -32,10 +32,12 @@ beforeAll(() => {
   const archive = join(folder, 'archive.tar');
   execFileSync('git', ['archive', '--output', archive, release, '*.md', 'examples'], { cwd: inRepository('.') });
   execFileSync('tar', ['-xf', archive], { cwd: folder });
-  documents = fs.globSync(['README.md', 'docs/*.md', '{{packages,apps}/*,deploy,examples}/README.md'], { cwd: folder });
+  documents = fs.globSync(['README.md', 'docs/*.md', '{deploy,examples}/README.md'], { cwd: folder });
   fs.writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   for (const manifest of fs.globSync(inRepository('{packages,apps}/*/package.json'))) {
-    const link = join(folder, 'node_modules', JSON.parse(textOf(manifest)).name);
+    const { name, internal, repository } = JSON.parse(textOf(manifest));
+    if (!internal) documents.push(join(repository.directory, 'README.md'));
+    const link = join(folder, 'node_modules', name);
     fs.mkdirSync(dirname(link), { recursive: true });
     fs.symlinkSync(dirname(manifest), link);
   }

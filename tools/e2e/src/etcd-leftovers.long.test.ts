@@ -3,15 +3,8 @@ import { copyFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Database, type WriteBucket } from '@quorate/bbolt';
 import { NodeDisk } from '@quorate/node-ports';
-import {
-  AlarmAction,
-  Permission,
-  PutRequest,
-  RangeRequest,
-  type RequestOp,
-  revisionKey,
-  services,
-} from '@quorate/protocol';
+import { AlarmAction, Permission, PutRequest, RangeRequest, type RequestOp, services } from '@quorate/protocol';
+import { revisionKey } from '@quorate/protocol/conventions';
 import { findRealEtcd, realEtcdProgram } from '@quorate/real-etcd';
 import { describe, expect, it } from 'vitest';
 import { callUnary, openChannel, type UnaryMethod } from './client/unary-call.ts';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { findRealEtcd } from '@quorate/real-etcd';
-import { readConfig } from '@quorate/server';
+import { readConfig } from '@quorate/server/parts';
 import { describe, expect, it } from 'vitest';
 
 /** Flags that etcd accepts without listing them in its help. */

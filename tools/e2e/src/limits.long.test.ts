@@ -75,7 +75,7 @@ if (process.platform === 'linux') {
     const limitBytes = await gaugeOf(member, 'quorate_memory_limit_bytes');
     expect(limitBytes).toBeGreaterThan(400 * mebibyte);
     // Both figures include what it uses already.
-    expect(addressBytes + limitBytes).toBeLessThan((3072 + 100) * mebibyte);
+    expect(Number(addressBytes) + Number(limitBytes)).toBeLessThan((3072 + 100) * mebibyte);
   });
 
   it.each(['-v 1572864', '-d 716800'])('a member refuses to start under ulimit %s', async (limit) => {

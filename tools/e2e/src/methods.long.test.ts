@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { methodRows } from '@quorate/protocol/internal';
+import { methodRows } from '@quorate/protocol/conventions';
 import { findRealEtcd, freePort } from '@quorate/real-etcd';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { AnyCall, type Outcome } from './access/any-call.ts';

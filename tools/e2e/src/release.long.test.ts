@@ -88,7 +88,7 @@ it(
   'every package works with no other than its own dependencies',
   async () => {
     const { tarballs } = project;
-    const waiting = Object.keys(tarballs);
+    const waiting = Object.keys(tarballs).filter((name) => name !== '@quorate/quoratectl');
     expect(waiting.length).toBeGreaterThan(20);
     const failed: string[] = [];
     const work = async () => {

@@ -6,7 +6,7 @@ import { openRepository } from './repository/repository.ts';
 import { blockingCalls } from './rules/blocking-calls.ts';
 import { forbiddenInCore } from './rules/forbidden-in-core.ts';
 import { generatedCode } from './rules/generated-code.ts';
-import { internalEntryPoints } from './rules/internal-entry-points.ts';
+import { internalPackages } from './rules/internal-packages.ts';
 import { type Layers, layersAgree } from './rules/layers-agree.ts';
 import { longTimerCalls } from './rules/long-timers.ts';
 import { oneAssembly } from './rules/one-assembly.ts';
@@ -49,8 +49,8 @@ describe('in this repository', () => {
     expect(layersAgree(repository, layers)).toEqual([]);
   });
 
-  it('internal entry points stay internal', () => {
-    expect(internalEntryPoints(repository)).toEqual([]);
+  it('internal packages stay internal', () => {
+    expect(internalPackages(repository)).toEqual([]);
   });
 
   it('every package has what a package has', () => {

@@ -1,6 +1,5 @@
 import { Readable } from 'node:stream';
 import { type CommandSpec, loadTool, runCtl, type Tool, type ToolName } from '@quorate/ctl';
-import { programWorks } from '../program-works.ts';
 
 type FlagSpec = NonNullable<CommandSpec['flags']>[number];
 
@@ -39,7 +38,7 @@ function spellings({ name, shorthand, kind }: FlagSpec): string[][] {
 
 /** One of our tools, whose commands only print their words, the flags that they were given, and their arguments. */
 export async function echoingTool(name: ToolName): Promise<Tool> {
-  const tool = await loadTool(name, programWorks);
+  const tool = await loadTool(name);
   const optional = (flags: readonly FlagSpec[] = []) => flags.map((flag) => ({ ...flag, required: false }));
   const echoing = (command: CommandSpec): CommandSpec => ({
     ...command,

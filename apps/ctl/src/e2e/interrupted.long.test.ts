@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadTool, runCtl } from '@quorate/ctl';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { programWorks } from '../program-works.ts';
 import { MemberProcess } from './harness.ts';
 import { runTool, ToolProcess } from './run-tool.ts';
 
@@ -40,7 +39,7 @@ it('a snapshot that is not restored to the end leaves nothing', async () => {
     env: {},
     interrupted: AbortSignal.abort('SIGINT'),
   };
-  const tool = await loadTool('etcdutl', programWorks);
+  const tool = await loadTool('etcdutl');
   expect(await runCtl(tool, ['snapshot', 'restore', `${folder}/db`, '--data-dir', `${folder}/new`], io)).toBe(5);
   expect(await readdir(folder)).toEqual(['db']);
 });

@@ -6,7 +6,6 @@ import { copyMirror, EtcdClient, op, prefix, text } from '@quorate/client';
 import { loadTool, runCtl } from '@quorate/ctl';
 import { NodeDisk } from '@quorate/node-ports';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { programWorks } from '../program-works.ts';
 import { inRepository, MemberProcess } from './harness.ts';
 import { runTool } from './run-tool.ts';
 import { type Intercept, interceptedFetch, type Status, startWriteProxy } from './write-proxy.ts';
@@ -64,7 +63,7 @@ async function run(line: string, endpoint = member.endpoint, interrupted = new A
     interrupted,
   };
   const words = ['--endpoints', endpoint, ...line.split(' ')];
-  return { code: await runCtl(await loadTool('quoratectl', programWorks), words, io), ...said };
+  return { code: await runCtl(await loadTool('quoratectl'), words, io), ...said };
 }
 
 /** What a writer says when it has ended. */
@@ -183,7 +182,7 @@ const writers: readonly Writer[] = [
       vi.stubGlobal('sessionStorage', { getItem: () => null });
       vi.stubGlobal('fetch', interceptedFetch(member.endpoint, intercept));
       onTestFinished(() => void vi.unstubAllGlobals());
-      const { writeEntries } = await import(inRepository('apps/console/src/page/keys/many/write-entries.ts'));
+      const { writeEntries } = await import(inRepository('packages/console/src/page/keys/many/write-entries.ts'));
       const entries = Readable.from([keys.map((key) => ({ key: Buffer.from(key), value: Buffer.from(wanted) }))]);
       let written = 0;
       const preview = keys.map(() => ({ modRevision: 0 }));

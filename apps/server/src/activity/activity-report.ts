@@ -1,14 +1,13 @@
-import { keyText } from '@quorate/mvcc-store/internal';
-import {
-  type ActivityCaller,
-  type ActivityHolder,
-  type ActivityLag,
-  type ActivityPrefix,
-  type ActivityStatusResponse,
-  prefixLength,
-  weightOf,
-} from '@quorate/protocol/internal';
-import type { Slices } from '@quorate/sharing';
+import { keyText } from '@quorate/mvcc-store/structures';
+import type {
+  ActivityCaller,
+  ActivityHolder,
+  ActivityLag,
+  ActivityPrefix,
+  ActivityStatusResponse,
+} from '@quorate/protocol';
+import { prefixLength, weightOf } from '@quorate/protocol/conventions';
+import type { Slices } from '@quorate/scheduler';
 import type { Activity } from './activity.ts';
 import { ClientSums, largest, loadOf, sliceLength } from './client-sums.ts';
 import { clientOf, type MeteredConnection } from './client-table.ts';

@@ -1,7 +1,8 @@
 import type { Call, StreamCall } from '@quorate/grpc-server';
-import { PutRequest, RangeRequest, TxnRequest, type WatchSource } from '@quorate/protocol';
-import { Account, allAtOnce } from '@quorate/sharing';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
+import { PutRequest, RangeRequest, TxnRequest } from '@quorate/protocol';
+import type { WatchSource } from '@quorate/protocol/conventions';
+import { Account, allAtOnce } from '@quorate/scheduler';
 import { beforeEach, expect, it } from 'vitest';
 import { MetricRegistry } from '../metrics/metric-registry.ts';
 import { nameMetrics } from '../metrics/name-metrics.ts';

@@ -1,7 +1,8 @@
 import type { Call, CallObserver, SlowCall, StreamCall } from '@quorate/grpc-server';
 import type { Clock, Timer } from '@quorate/ports';
-import type { WatchSource } from '@quorate/protocol';
-import { type ActivityCaller, type ActivitySlowRequest, prefixLength, weightOf } from '@quorate/protocol/internal';
+import type { ActivityCaller, ActivitySlowRequest } from '@quorate/protocol';
+import type { WatchSource } from '@quorate/protocol/conventions';
+import { prefixLength, weightOf } from '@quorate/protocol/conventions';
 import { ClientHistory } from './client-history.ts';
 import { ClientTable, type MeteredConnection } from './client-table.ts';
 import { LeaseHolders, type LeaseKeyCount } from './lease-holders.ts';

@@ -1,4 +1,4 @@
-import { allAtOnce } from '@quorate/sharing';
+import { allAtOnce } from '@quorate/scheduler';
 import { ClientSums } from './client-sums.ts';
 import type { ClientTable } from './client-table.ts';
 

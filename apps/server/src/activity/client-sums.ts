@@ -1,5 +1,5 @@
-import type { ActivityClient } from '@quorate/protocol/internal';
-import type { Slices } from '@quorate/sharing';
+import type { ActivityClient } from '@quorate/protocol';
+import type { Slices } from '@quorate/scheduler';
 import { type ClientLoad, type ClientTable, clientOf, type MeteredConnection } from './client-table.ts';
 import { Load } from './load.ts';
 

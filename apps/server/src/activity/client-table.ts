@@ -1,4 +1,4 @@
-import type { ActivityCaller } from '@quorate/protocol/internal';
+import type { ActivityCaller } from '@quorate/protocol';
 import { Load } from './load.ts';
 
 /** Connections that are counted one by one. A control plane has a few hundred; sorting these takes a millisecond. */

@@ -1,6 +1,6 @@
 import { knob } from '@quorate/ports';
-import type { ActivityCaller, ActivityRevokeRequest } from '@quorate/protocol/internal';
-import type { Slices } from '@quorate/sharing';
+import type { ActivityCaller, ActivityRevokeRequest } from '@quorate/protocol';
+import type { Slices } from '@quorate/scheduler';
 import { clientOf } from './client-table.ts';
 
 /** Leases whose clients are remembered, in about 20 MB. Further ones are anonymous until some have ended. */

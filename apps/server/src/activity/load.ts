@@ -1,4 +1,4 @@
-import type { ActivityLoad } from '@quorate/protocol/internal';
+import type { ActivityLoad } from '@quorate/protocol';
 import { keyBytesMax, noKey, type RequestKeys } from './request-keys.ts';
 
 /** Bytes that a member sends in about a millisecond. That time is not measured, but counts for the ranking. */

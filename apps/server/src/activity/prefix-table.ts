@@ -1,5 +1,5 @@
-import type { ActivityPrefix } from '@quorate/protocol/internal';
-import { weightOf } from '@quorate/protocol/internal';
+import type { ActivityPrefix } from '@quorate/protocol';
+import { weightOf } from '@quorate/protocol/conventions';
 import { keyBytesMax } from './request-keys.ts';
 
 /** A prefix has this many slots to choose from. A flood of rare prefixes then churns only the lightest of them. */

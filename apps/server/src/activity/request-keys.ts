@@ -1,6 +1,6 @@
 import type { Call } from '@quorate/grpc-server';
 import type { PutRequest, RangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
-import { prefixLength } from '@quorate/protocol/internal';
+import { prefixLength } from '@quorate/protocol/conventions';
 
 /** Statistics keep this many bytes of a key. The prefixes of Kubernetes' objects nearly always fit. */
 export const keyBytesMax = 128;

@@ -1,6 +1,7 @@
 import type { PeerCertificate } from 'node:tls';
-import { decodeMembers } from '@quorate/member';
-import { PeerClient, PeerHttp, type PeerHttpOptions } from '@quorate/peer';
+import { decodeMembers } from '@quorate/snapshot/cluster';
+import { PeerClient } from '../peer/client/peer-client.ts';
+import { PeerHttp, type PeerHttpOptions } from '../peer/http/peer-request.ts';
 import type { ClientTls } from '../tls/client-tls.ts';
 import type { MemberAnswer } from './member-proof.ts';
 

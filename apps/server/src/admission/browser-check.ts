@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { isKnownHost } from '@quorate/grpc-server/internal';
+import { isKnownHost } from '@quorate/grpc-server/http';
 import type { ServerConfig } from '../config/server-config.ts';
 
 /** The host names in a member's own URLs. */

@@ -1,11 +1,11 @@
 import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { PeerCertificate } from 'node:tls';
-import { commonNameOf, type PacedSocket } from '@quorate/grpc-server';
-import { verifiedCertificate } from '@quorate/grpc-server/internal';
-import type { ClusterMember, MemberState } from '@quorate/member';
-import { PeerRequestError } from '@quorate/peer';
+import { commonNameOf, type PacedSocket, verifiedCertificate } from '@quorate/grpc-server/listening';
+import type { MemberState } from '@quorate/member';
 import type { Clock } from '@quorate/ports';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
+import { PeerRequestError } from '../peer/listener/peer-requests.ts';
 
 type NamedMember = Pick<ClusterMember, 'name' | 'peerUrls'>;
 

@@ -1,4 +1,5 @@
-import { type AnyMethod, accountOf, type Call } from '@quorate/grpc-server';
+import type { AnyMethod, Call } from '@quorate/grpc-server';
+import { accountOf } from '@quorate/grpc-server/etcd';
 import { LeaseRevokeRequest, services } from '@quorate/protocol';
 import type { Activity } from '../activity/activity.ts';
 import { activityReport, pastReport } from '../activity/activity-report.ts';

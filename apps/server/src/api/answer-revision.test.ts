@@ -1,5 +1,5 @@
 import type { Member } from '@quorate/member';
-import { Defragmenter } from '@quorate/member/internal';
+import { Defragmenter } from '@quorate/member';
 import { NodeClock } from '@quorate/node-ports';
 import { silentLogger } from '@quorate/ports';
 import {
@@ -14,7 +14,7 @@ import {
   LeaseTimeToLiveRequest,
   type ResponseHeader,
 } from '@quorate/protocol';
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { createEtcdBackend } from './etcd-backend.ts';
 import { call, mockPipeline } from './testdata/mock-pipeline.ts';

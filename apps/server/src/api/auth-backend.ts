@@ -1,5 +1,5 @@
-import { type AuthRequestKind, requireStorableName } from '@quorate/auth';
 import type { AuthBackend } from '@quorate/grpc-server';
+import { type AuthRequestKind, requireStorableName } from '@quorate/member';
 import { AuthenticateResponse, type MethodDescriptor, services } from '@quorate/protocol';
 import type { Pipeline } from './pipeline.ts';
 

@@ -1,6 +1,6 @@
-import type { ReadableMoment } from '@quorate/backup';
+import type { ReadableMoment } from '@quorate/backup/recover';
 import type { EtcdBackend } from '@quorate/grpc-server';
-import type { MemberBackups } from '@quorate/member/internal';
+import type { MemberBackups } from '@quorate/member';
 import { BackupRangeRequest, BackupRecoverRequest, BackupRecoverResponse } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { backupMethods } from './backup-methods.ts';

@@ -1,6 +1,7 @@
-import { comparedKeys, keysOf, type Moment, type ReadableMoment } from '@quorate/backup';
+import type { Moment } from '@quorate/backup';
+import { comparedKeys, keysOf, type ReadableMoment } from '@quorate/backup/recover';
 import { type AnyMethod, etcdError, RpcError, StatusCode } from '@quorate/grpc-server';
-import type { MemberBackups } from '@quorate/member/internal';
+import type { MemberBackups } from '@quorate/member';
 import { type BackupKeys, type BackupMoment, type KeyValue, services } from '@quorate/protocol';
 import { callingCluster } from './calling-cluster.ts';
 import { type Api, ownMethod } from './own-method.ts';

@@ -1,10 +1,11 @@
-import { type AnyMethod, BackgroundCall, type Call, StatusCode, toEtcdError } from '@quorate/grpc-server';
+import { type AnyMethod, type Call, StatusCode, toEtcdError } from '@quorate/grpc-server';
+import { BackgroundCall } from '@quorate/grpc-server/etcd';
 import { methods as descriptors } from '@quorate/protocol';
-import { type MethodRow, methodRows } from '@quorate/protocol/internal';
+import { type MethodRow, methodRows } from '@quorate/protocol/conventions';
 import type { AuditLog } from '../audit/audit-log.ts';
 import { type Done, subjectOf } from '../audit/request-subject.ts';
+import type { CallIdentity } from '../auth/call-identity.ts';
 import type { TracedCall } from '../tracing/traced-call.ts';
-import type { CallIdentity } from './call-identity.ts';
 
 /** Takes the outcome of an operation. Returns a promise if a stream must not send it yet. */
 export type Recording = (error: unknown, result?: unknown) => Promise<void> | undefined;

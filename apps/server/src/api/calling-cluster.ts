@@ -1,6 +1,7 @@
-import { inPages, type KeyRange } from '@quorate/backup';
-import type { RecoveringCluster } from '@quorate/backup/internal';
-import type { Call, EncodedMessage, EtcdBackend, Responder } from '@quorate/grpc-server';
+import type { RecoveringCluster } from '@quorate/backup/recover';
+import { inPages, type KeyRange } from '@quorate/backup/recover';
+import type { Call, EtcdBackend, Responder } from '@quorate/grpc-server';
+import type { EncodedMessage } from '@quorate/grpc-server/client';
 import { type KeyValue, RangeRequest, RangeResponse, TxnRequest, TxnResponse } from '@quorate/protocol';
 
 /** The member's own cluster, read and written with the permissions of a caller. `keys` reads at `keysRevision`. */

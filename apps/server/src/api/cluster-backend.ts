@@ -1,8 +1,9 @@
 import type { ClusterBackend } from '@quorate/grpc-server';
-import { type ClusterMember, clusterMember } from '@quorate/member';
-import { markedForPromotion } from '@quorate/member/internal';
+import { markedForPromotion } from '@quorate/member';
 import { Member as MemberMessage, services } from '@quorate/protocol';
-import { tokenOf } from './call-identity.ts';
+import { clusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
+import { tokenOf } from '../auth/call-identity.ts';
 import type { Pipeline } from './pipeline.ts';
 
 const { MemberAdd, MemberRemove, MemberUpdate, MemberList, MemberPromote } = services['etcdserverpb.Cluster'];

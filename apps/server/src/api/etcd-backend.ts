@@ -1,7 +1,7 @@
 import type { EtcdBackend, MemberView } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
 import type { Clock, Logger } from '@quorate/ports';
-import { memberIdFromPeerUrls } from '@quorate/snapshot';
+import { memberIdFromPeerUrls } from '@quorate/snapshot/cluster';
 import type { Activity } from '../activity/activity.ts';
 import { createAuthBackend } from './auth-backend.ts';
 import { createClusterBackend } from './cluster-backend.ts';

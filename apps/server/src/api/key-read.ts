@@ -1,23 +1,9 @@
-import {
-  type Answer,
-  accountOf,
-  type Call,
-  type EncodedMessage,
-  messageBytes,
-  type Responder,
-  type StreamedMessage,
-} from '@quorate/grpc-server';
+import type { Answer, Call, Responder } from '@quorate/grpc-server';
+import { type EncodedMessage, messageBytes, type StreamedMessage } from '@quorate/grpc-server/client';
+import { accountOf } from '@quorate/grpc-server/etcd';
 import type { Member } from '@quorate/member';
-import {
-  type AnswerHeader,
-  encodeRangeResponse,
-  type RangeResult,
-  rangeResponseInSlices,
-  rangeResponseParts,
-  type StreamedResult,
-  type TxnResult,
-  txnAnswer,
-} from '@quorate/mvcc-store';
+import { encodeRangeResponse, type RangeResult, type StreamedResult, type TxnResult } from '@quorate/mvcc-store';
+import { type AnswerHeader, rangeResponseInSlices, rangeResponseParts, txnAnswer } from '@quorate/mvcc-store/responses';
 import type { Logger } from '@quorate/ports';
 import type { RangeRequest, TxnRequest } from '@quorate/protocol';
 import type { Work } from './pipeline.ts';

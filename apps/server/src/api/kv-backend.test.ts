@@ -1,8 +1,8 @@
-import { nobody } from '@quorate/auth';
 import type { Call } from '@quorate/grpc-server';
+import { nobody } from '@quorate/member';
 import { silentLogger } from '@quorate/ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { Compare, PutRequest, RangeRequest, TxnRequest } from '@quorate/protocol';
-import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it, vi } from 'vitest';
 import { createKvBackend } from './kv-backend.ts';
 import { laterAuthentication, mockPipeline, pass } from './testdata/mock-pipeline.ts';

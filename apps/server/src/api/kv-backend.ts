@@ -1,10 +1,10 @@
-import { accountOf, type Call, type KvBackend, type Responder } from '@quorate/grpc-server';
+import type { Call, KvBackend, Responder } from '@quorate/grpc-server';
+import { accountOf } from '@quorate/grpc-server/etcd';
 import type { AppliedResults, LoggedRequests, Member } from '@quorate/member';
-import { deleteRangeAnswer, encodePutResponse, txnAnswer } from '@quorate/mvcc-store';
-import { largeAnswerInSlices } from '@quorate/mvcc-store/internal';
+import { deleteRangeAnswer, encodePutResponse, largeAnswerInSlices, txnAnswer } from '@quorate/mvcc-store/responses';
 import type { Clock, Logger } from '@quorate/ports';
 import { services } from '@quorate/protocol';
-import { rowFor, rowOf } from '@quorate/protocol/internal';
+import { rowFor, rowOf } from '@quorate/protocol/conventions';
 import { headerOf, KeyRead } from './key-read.ts';
 import { type Operation, type Pipeline, pending, type Work } from './pipeline.ts';
 import { ReadTimes } from './read-times.ts';

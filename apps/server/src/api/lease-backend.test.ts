@@ -1,5 +1,5 @@
 import { LeaseTimeToLiveRequest } from '@quorate/protocol';
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { createLeaseBackend } from './lease-backend.ts';
 import { call, mockPipeline } from './testdata/mock-pipeline.ts';

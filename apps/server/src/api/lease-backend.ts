@@ -1,8 +1,8 @@
 import type { LeaseBackend } from '@quorate/grpc-server';
 import { LeaseGrantResponse, LeaseTimeToLiveResponse, ResponseHeader, services } from '@quorate/protocol';
-import type { Slices } from '@quorate/sharing';
+import type { Slices } from '@quorate/scheduler';
 import type { Activity } from '../activity/activity.ts';
-import { isAdministrator, requireReadable } from './authorize.ts';
+import { isAdministrator, requireReadable } from '../auth/authorize.ts';
 import type { Pipeline } from './pipeline.ts';
 
 const { LeaseGrant, LeaseRevoke, LeaseKeepAlive, LeaseTimeToLive, LeaseLeases } = services['etcdserverpb.Lease'];

@@ -1,7 +1,7 @@
-import type { Defragmenter } from '@quorate/member/internal';
+import type { Defragmenter } from '@quorate/member';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { DowngradeAction } from '@quorate/protocol';
-import { Sharing } from '@quorate/sharing';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it, vi } from 'vitest';
 import { createMaintenanceBackend, type MaintenanceOptions } from './maintenance-backend.ts';
 import { call, laterAuthentication, mockPipeline } from './testdata/mock-pipeline.ts';

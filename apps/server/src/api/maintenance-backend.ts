@@ -1,22 +1,19 @@
 import type { MaintenanceBackend } from '@quorate/grpc-server';
+import type { Defragmenter } from '@quorate/member';
 import { type Member, MemberError } from '@quorate/member';
-import type { Defragmenter } from '@quorate/member/internal';
 import {
   AlarmType,
   AlarmTypeTable,
   DowngradeAction,
   DowngradeInfo,
-  etcdVersion,
-  formatMinorVersion,
   HashKVResponse,
-  parseVersion,
   ResponseHeader,
   StatusResponse,
   serverErrors,
   services,
 } from '@quorate/protocol';
-import { databaseDamagedPrefix } from '@quorate/protocol/internal';
-import type { Place, Sharing } from '@quorate/sharing';
+import { databaseDamagedPrefix, etcdVersion, formatMinorVersion, parseVersion } from '@quorate/protocol/conventions';
+import type { Place, Sharing } from '@quorate/scheduler';
 import type { Pipeline } from './pipeline.ts';
 
 const { Alarm, Status, Defragment, Hash, HashKV, Snapshot, MoveLeader, Downgrade } =

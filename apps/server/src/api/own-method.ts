@@ -1,4 +1,5 @@
-import { type AnyMethod, type EtcdBackend, fillHeader, unary } from '@quorate/grpc-server';
+import { type AnyMethod, type EtcdBackend, unary } from '@quorate/grpc-server';
+import { fillHeader } from '@quorate/grpc-server/etcd';
 import type { MethodDescriptor, ResponseHeader } from '@quorate/protocol';
 import type { Handler, Pipeline } from './pipeline.ts';
 

@@ -1,4 +1,4 @@
-import { keyAfter } from '@quorate/backup';
+import { keyAfter } from '@quorate/backup/recover';
 
 /** Keys in an answer: by default and at most. */
 const keysDefault = 1000;

@@ -1,12 +1,11 @@
-import { AuthError, type Caller, nobody } from '@quorate/auth';
 import type { Call, StreamCall } from '@quorate/grpc-server';
-import { type Member, MemberError, type WriteListener } from '@quorate/member';
-import { noteWork } from '@quorate/node-ports/internal';
+import { AuthError, type Caller, type Member, MemberError, nobody, type WriteListener } from '@quorate/member';
+import { noteWork } from '@quorate/node-ports/process';
 import type { MethodDescriptor } from '@quorate/protocol';
-import { type MethodRow, rowFor, rowOf } from '@quorate/protocol/internal';
-import type { Account } from '@quorate/sharing';
-import { authorize, isAdministrator } from './authorize.ts';
-import type { CallIdentity } from './call-identity.ts';
+import { type MethodRow, rowFor, rowOf } from '@quorate/protocol/conventions';
+import type { Account } from '@quorate/scheduler';
+import { authorize, isAdministrator } from '../auth/authorize.ts';
+import type { CallIdentity } from '../auth/call-identity.ts';
 import type { CallRecords, Recording } from './call-records.ts';
 
 /** How often a read is made while users and roles keep changing. The client may then try again. */

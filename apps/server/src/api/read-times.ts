@@ -1,6 +1,7 @@
 import type { Member } from '@quorate/member';
 import type { Clock } from '@quorate/ports';
-import { type AnyMessageCodec, RangeRequest, ResponseHeader, requestText, TxnRequest } from '@quorate/protocol';
+import { type AnyMessageCodec, RangeRequest, ResponseHeader, TxnRequest } from '@quorate/protocol';
+import { requestText } from '@quorate/protocol/conventions';
 
 /** Reads that do not go through the log, by their names in `etcd_server_request_duration_seconds`. */
 const kinds = {

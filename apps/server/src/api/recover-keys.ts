@@ -1,7 +1,6 @@
-import { keyChanges, keysOf, type ReadableMoment } from '@quorate/backup';
-import { RecoveryPlan } from '@quorate/backup/internal';
+import { keyChanges, keysOf, type ReadableMoment, RecoveryPlan } from '@quorate/backup/recover';
 import { type Call, type EtcdBackend, RpcError } from '@quorate/grpc-server';
-import { keyText } from '@quorate/mvcc-store/internal';
+import { keyText } from '@quorate/mvcc-store/structures';
 import { type BackupRecoverRequest, RecoveryAction, ResponseHeader } from '@quorate/protocol';
 import { callingCluster, currentRevision } from './calling-cluster.ts';
 

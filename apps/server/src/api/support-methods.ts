@@ -1,12 +1,12 @@
 import type { AnyMethod } from '@quorate/grpc-server';
 import { services } from '@quorate/protocol';
+import { isAdministrator } from '../auth/authorize.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { visibleSettings } from '../config/visible-settings.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import type { StartCheck } from '../start-check/start-check.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
 import { quorateCommit, quorateVersion } from '../version.ts';
-import { isAdministrator } from './authorize.ts';
 import { type Api, ownMethod } from './own-method.ts';
 
 const { Certificates, CheckStart, Metrics, Report } = services['quoratepb.Support'];

@@ -1,12 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { AuthError, type AuthRequest, AuthStore, type Caller } from '@quorate/auth';
 import { Database } from '@quorate/bbolt';
-import { StatusCode, type StreamCall, toEtcdError, type WatcherOptions, type WatchSink } from '@quorate/grpc-server';
-import { MemberError } from '@quorate/member';
+import { StatusCode, type StreamCall, toEtcdError } from '@quorate/grpc-server';
+import { AuthError, type AuthRequest, AuthStore, type Caller, MemberError } from '@quorate/member';
 import { Backend } from '@quorate/mvcc-store';
 import { silentLogger } from '@quorate/ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { PermissionType } from '@quorate/protocol';
-import { VirtualClock } from '@quorate/simulated-ports';
+import type { WatcherOptions, WatchSink } from '@quorate/protocol/conventions';
 import { expect, it, vi } from 'vitest';
 import { mockPipeline, pass } from './testdata/mock-pipeline.ts';
 import { createWatchBackend } from './watch-backend.ts';

@@ -1,21 +1,12 @@
-import { AuthError } from '@quorate/auth';
-import {
-  type Call,
-  RpcError,
-  StatusCode,
-  type StreamCall,
-  toEtcdError,
-  type WatchBackend,
-  type WatcherOptions,
-  type WatchSink,
-  type WatchSource,
-} from '@quorate/grpc-server';
+import { type Call, RpcError, StatusCode, type StreamCall, toEtcdError, type WatchBackend } from '@quorate/grpc-server';
+import { AuthError } from '@quorate/member';
 import { services, WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
-import { rowOf } from '@quorate/protocol/internal';
+import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol/conventions';
+import { rowOf } from '@quorate/protocol/conventions';
 import type { Activity } from '../activity/activity.ts';
-import { mayRead } from './authorize.ts';
+import { mayRead } from '../auth/authorize.ts';
+import { type GuardedWatcher, type Keys, WatchRights } from '../auth/watch-rights.ts';
 import type { Pipeline } from './pipeline.ts';
-import { type GuardedWatcher, type Keys, WatchRights } from './watch-rights.ts';
 
 const { Watch } = services['etcdserverpb.Watch'];
 

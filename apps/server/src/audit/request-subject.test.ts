@@ -1,5 +1,5 @@
 import { Compare, PutRequest, type RequestOp, services, TxnRequest } from '@quorate/protocol';
-import { rowOf } from '@quorate/protocol/internal';
+import { rowOf } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import { subjectOf } from './request-subject.ts';
 

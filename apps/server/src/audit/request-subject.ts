@@ -6,7 +6,7 @@ import {
   type TxnRequest,
   TxnResponse,
 } from '@quorate/protocol';
-import { type KeyUse, keysOfTxn, type MethodRow, type TxnPath } from '@quorate/protocol/internal';
+import { type KeyUse, keysOfTxn, type MethodRow, type TxnPath } from '@quorate/protocol/conventions';
 
 /** Keys of each kind of use that are listed, and peer URLs. Changes that were made are all listed. */
 const listedMax = 20;

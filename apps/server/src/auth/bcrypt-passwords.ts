@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { hash, hashSync, verify } from '@node-rs/bcrypt';
-import type { Passwords } from '@quorate/auth';
+import type { Passwords } from '@quorate/member';
 import type { Logger } from '@quorate/ports';
-import { Gate } from '@quorate/sharing';
+import { Gate } from '@quorate/scheduler';
 
 const costs = { min: 4, max: 31, fallback: 10 };
 

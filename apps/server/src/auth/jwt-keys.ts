@@ -1,5 +1,5 @@
 import { createPrivateKey, createPublicKey, createSecretKey, type KeyObject } from 'node:crypto';
-import { pemFileProblem, tidyPem } from '@quorate/certificates/internal';
+import { pemFileProblem, tidyPem } from '@quorate/go-net';
 
 /** etcd's signing methods, with the type of key that each one needs; `oct` is a shared secret. */
 const keyKinds = {

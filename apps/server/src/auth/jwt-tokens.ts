@@ -1,6 +1,6 @@
-import { AuthError, type Caller, type SignedTokens } from '@quorate/auth';
-import { parseGoDuration } from '@quorate/go-duration';
-import { startupFiles } from '@quorate/node-ports/internal/blocking';
+import { parseGoDuration } from '@quorate/go-text';
+import { AuthError, type Caller, type SignedTokens } from '@quorate/member';
+import { startupFiles } from '@quorate/node-ports/blocking';
 import { type Logger, RepeatedWarning } from '@quorate/ports';
 import type { ReadFile } from '../config/read-config.ts';
 import { signToken, verifyToken } from './json-web-token.ts';

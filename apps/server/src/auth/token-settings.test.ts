@@ -2,7 +2,7 @@ import { generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { SignedTokens } from '@quorate/auth';
+import type { SignedTokens } from '@quorate/member';
 import { type LogFields, silentLogger } from '@quorate/ports';
 import { jwtVerify, SignJWT, UnsecuredJWT } from 'jose';
 import { afterAll, expect, it } from 'vitest';

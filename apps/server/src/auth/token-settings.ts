@@ -1,6 +1,7 @@
-import { AuthError, type SignedTokens } from '@quorate/auth';
+import { splitList } from '@quorate/go-text';
 import type { AuthOptions } from '@quorate/member';
-import { type Logger, splitList } from '@quorate/ports';
+import { AuthError, type SignedTokens } from '@quorate/member';
+import type { Logger } from '@quorate/ports';
 import type { ReadFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { bcryptPasswords, hashesMax } from './bcrypt-passwords.ts';

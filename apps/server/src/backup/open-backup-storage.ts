@@ -1,8 +1,8 @@
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { openTarget } from '@quorate/backup';
-import { readKeyFile } from '@quorate/backup/internal';
-import type { BackupStorage } from '@quorate/member/internal';
+import { readKeyFile } from '@quorate/backup/catalog';
+import type { BackupStorage } from '@quorate/member';
 import { NodeDisk } from '@quorate/node-ports';
 import type { BackupSettings } from '../config/server-config.ts';
 import type { RootLogger } from '../logging/root-logger.ts';

@@ -1,5 +1,5 @@
 import { BackupError } from '@quorate/backup';
-import { freeBytesNowIn } from '@quorate/node-ports';
+import { freeBytesNowIn } from '@quorate/node-ports/process';
 
 /** What a restored copy must leave free for the member's own files, in bytes. */
 const spareBytesMin = 512 * 1024 * 1024;

@@ -6,7 +6,7 @@ import {
   type GrpcServerOptions,
 } from '@quorate/grpc-server';
 import { assert, type Logger, RepeatedWarning } from '@quorate/ports';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import { type EtcdUrl, isSecure } from '../config/etcd-url.ts';
 import { byAddress, listenAddresses } from '../listening/listen-addresses.ts';
 import { readProcessFacts } from '../process/proc-file.ts';

@@ -5,21 +5,18 @@ import {
   type EndpointsBackend,
   type EtcdBackend,
   etcdServices,
-  GRPC_OVERHEAD_BYTES,
   GrpcServer,
   type GrpcServerOptions,
-  gatewayHandler,
   HealthService,
   type HttpHandler,
   HttpRouter,
-  type MemberDirectory,
   observabilityRoutes,
-  websocketUpgrade,
-  withMemberRouting,
 } from '@quorate/grpc-server';
+import { GRPC_OVERHEAD_BYTES } from '@quorate/grpc-server/etcd';
+import { gatewayHandler, type MemberDirectory, websocketUpgrade, withMemberRouting } from '@quorate/grpc-server/http';
 import type { Failpoints, Logger } from '@quorate/ports';
-import { methodRows, metricsOfUnreadyMember } from '@quorate/protocol/internal';
-import type { Sharing } from '@quorate/sharing';
+import { methodRows, metricsOfUnreadyMember } from '@quorate/protocol/conventions';
+import type { Sharing } from '@quorate/scheduler';
 import type { Activity } from '../activity/activity.ts';
 import { ownHostsOf } from '../admission/browser-check.ts';
 import type { CallRecords } from '../api/call-records.ts';

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { limits } from '@quorate/sharing';
+import { limits } from '@quorate/scheduler';
 
 /**
  * File descriptors that clients must always leave for the member itself: the log, the database, snapshots and other

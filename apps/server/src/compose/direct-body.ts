@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { PacedSocket } from '@quorate/grpc-server';
+import type { PacedSocket } from '@quorate/grpc-server/listening';
 
 /** Bytes that wait for the reader before the connection is paused. Two such blocks fit into a processor's cache. */
 const blockBytes = 512 * 1024;

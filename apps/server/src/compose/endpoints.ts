@@ -1,7 +1,7 @@
 import type { EndpointsBackend } from '@quorate/grpc-server';
-import type { Member } from '@quorate/member';
-import type { MemberBackups } from '@quorate/member/internal';
-import { etcdVersion, RangeRequest } from '@quorate/protocol';
+import type { Member, MemberBackups } from '@quorate/member';
+import { RangeRequest } from '@quorate/protocol';
+import { etcdVersion } from '@quorate/protocol/conventions';
 import { visibleArguments } from '../config/visible-arguments.ts';
 import type { HealthCounts } from '../metrics/health-metrics.ts';
 import { memoryUsage } from '../process/process-memory.ts';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { type Limit, limits, type MemoryLimit } from '@quorate/sharing';
+import { type Limit, limits, type MemoryLimit } from '@quorate/scheduler';
 import { expect, test as it } from 'vitest';
 
 const mebibyte = 1024 ** 2;

@@ -1,5 +1,5 @@
-import { clusterMember, type MemberBootstrap } from '@quorate/member';
-import type { InitialCluster, MemberSettings } from '@quorate/member/internal';
+import type { InitialCluster, MemberBootstrap, MemberSettings } from '@quorate/member';
+import { clusterMember } from '@quorate/snapshot';
 import { urlTexts } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { foundingCluster } from '../identity/member-id.ts';

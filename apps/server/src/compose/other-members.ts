@@ -1,12 +1,13 @@
 import { X509Certificate } from 'node:crypto';
-import { authoritiesIn } from '@quorate/certificates';
-import { type HttpOrigin, type MemberDirectory, RpcError, StatusCode } from '@quorate/grpc-server';
+import { authoritiesIn } from '@quorate/go-net';
+import { RpcError, StatusCode } from '@quorate/grpc-server';
+import type { HttpOrigin, MemberDirectory } from '@quorate/grpc-server/http';
 import type { Member } from '@quorate/member';
-import { PeerClient, type PeerHttp } from '@quorate/peer';
 import type { Clock } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
-import { remoteFirst } from '@quorate/protocol/internal';
+import { hexId, remoteFirst } from '@quorate/protocol/conventions';
 import type { ServerConfig } from '../config/server-config.ts';
+import { PeerClient } from '../peer/client/peer-client.ts';
+import type { PeerHttp } from '../peer/http/peer-request.ts';
 import type { ClientTls } from '../tls/client-tls.ts';
 import type { ServerTls } from '../tls/server-tls.ts';
 

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { limits } from '@quorate/sharing';
+import { limits } from '@quorate/scheduler';
 
 /** Identifies a connection. TLS wraps its socket but keeps the port. Unix sockets have no port. */
 function keyOf(socket: Socket): unknown {

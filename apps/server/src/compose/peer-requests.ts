@@ -1,7 +1,8 @@
-import { encodeMembers, type Member, MemberError, type MemberHash } from '@quorate/member';
-import { PeerRequestError, type PeerRequests } from '@quorate/peer';
+import { type Member, MemberError, type MemberHash } from '@quorate/member';
 import type { Failpoints } from '@quorate/ports';
 import { HashKVResponse, LeaseKeepAliveResponse, LeaseTimeToLiveResponse, ResponseHeader } from '@quorate/protocol';
+import { encodeMembers } from '@quorate/snapshot/cluster';
+import { PeerRequestError, type PeerRequests } from '../peer/listener/peer-requests.ts';
 
 const notFound = 404;
 const requestTimeout = 408;

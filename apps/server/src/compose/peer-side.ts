@@ -1,22 +1,19 @@
 import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createNetServer, type Server as NetServer, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import {
-  answerInOrder,
-  cleanTarget,
-  destroyOnError,
-  listenTcp,
-  PacedSocket,
-  redirectTo,
-  sniffTls,
-  TlsEntrance,
-} from '@quorate/grpc-server';
-import { ForeignPeers, type HttpPeerTransport, type PeerRequests, peerRequestListener, Tickets } from '@quorate/peer';
+import { redirectTo } from '@quorate/grpc-server';
+import { answerInOrder, cleanTarget } from '@quorate/grpc-server/http';
+import { destroyOnError, listenTcp, PacedSocket, sniffTls, TlsEntrance } from '@quorate/grpc-server/listening';
 import { type Logger, RepeatedWarning } from '@quorate/ports';
-import { limits, type Sharing } from '@quorate/sharing';
+import { limits, type Sharing } from '@quorate/scheduler';
 import { isRebound } from '../admission/browser-check.ts';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import { listenAddresses } from '../listening/listen-addresses.ts';
+import { ForeignPeers } from '../peer/foreign-peers.ts';
+import type { HttpPeerTransport } from '../peer/http-peer-transport.ts';
+import { Tickets } from '../peer/identity/tickets.ts';
+import { peerRequestListener } from '../peer/listener/peer-request-listener.ts';
+import type { PeerRequests } from '../peer/listener/peer-requests.ts';
 import type { ServerTls } from '../tls/server-tls.ts';
 import { directBody } from './direct-body.ts';
 import { PeerConnections } from './peer-connections.ts';

@@ -1,6 +1,9 @@
-import { decodeMembers, MemberError, type RemoteMembers } from '@quorate/member';
-import { PeerClient, PeerError, type PeerHttp } from '@quorate/peer';
+import { MemberError, type RemoteMembers } from '@quorate/member';
 import { LeaseInternalRequest, LeaseTimeToLiveRequest } from '@quorate/protocol';
+import { decodeMembers } from '@quorate/snapshot/cluster';
+import { PeerClient } from '../peer/client/peer-client.ts';
+import type { PeerHttp } from '../peer/http/peer-request.ts';
+import { PeerError } from '../peer/peer-error.ts';
 
 /** Time limit for asking a member for its version, in milliseconds. */
 const versionTimeoutMs = 2000;

@@ -1,8 +1,12 @@
-import { respellUrls } from '@quorate/discovery/internal';
-import { decodeMembers, encodeMember } from '@quorate/member';
-import type { Peers } from '@quorate/member/internal';
-import { PeerClient, PeerError, type PeerHttp, type PeerIdentity, type Tickets } from '@quorate/peer';
+import { respellUrls } from '@quorate/go-net';
+import type { Peers } from '@quorate/member';
+import { decodeMembers, encodeMember } from '@quorate/snapshot/cluster';
 import type { ResolveHost } from '../identity/verify-bootstrap.ts';
+import { PeerClient } from '../peer/client/peer-client.ts';
+import type { PeerHttp } from '../peer/http/peer-request.ts';
+import type { PeerIdentity } from '../peer/identity/peer-identity.ts';
+import type { Tickets } from '../peer/identity/tickets.ts';
+import { PeerError } from '../peer/peer-error.ts';
 import { etcdSnapshot, openKeys } from '../repair/client-port.ts';
 import { refusalStatus } from '../replacement/replace-request.ts';
 import type { ClientTls } from '../tls/client-tls.ts';

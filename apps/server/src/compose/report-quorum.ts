@@ -1,5 +1,5 @@
 import type { Logger } from '@quorate/ports';
-import type { ClusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { urlTexts } from '../config/etcd-url.ts';
 import type { InitialCluster } from '../config/initial-cluster.ts';
 

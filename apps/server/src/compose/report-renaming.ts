@@ -1,6 +1,6 @@
-import type { ClusterMember } from '@quorate/member';
+import { shellWord } from '@quorate/go-text';
 import type { Logger } from '@quorate/ports';
-import { shellWord } from '@quorate/ports/internal';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 
 /** What `snapshot restore` gives a member unless it is told otherwise. */
 const restoredName = 'default';

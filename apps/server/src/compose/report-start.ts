@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { formatGoDuration } from '@quorate/go-duration';
+import { formatGoDuration } from '@quorate/go-text';
 import type { LogFields, Logger } from '@quorate/ports';
-import { etcdVersion } from '@quorate/protocol';
+import { etcdVersion } from '@quorate/protocol/conventions';
 import { urlTexts } from '../config/etcd-url.ts';
 import { formatInitialCluster } from '../config/initial-cluster.ts';
 import type { ServerConfig } from '../config/server-config.ts';

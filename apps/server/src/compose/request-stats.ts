@@ -1,17 +1,10 @@
-import { formatGoDuration } from '@quorate/go-duration';
-import type { EncodedMessage, SlowCall } from '@quorate/grpc-server';
+import { formatGoDuration } from '@quorate/go-text';
+import type { SlowCall } from '@quorate/grpc-server';
+import type { EncodedMessage } from '@quorate/grpc-server/client';
 import type { LogFields } from '@quorate/ports';
-import {
-  cursor,
-  methods,
-  type RequestOp,
-  RequestOp as RequestOpCodec,
-  readTag,
-  readUint64Bigint,
-  requestText,
-  type TxnRequest,
-  wireType,
-} from '@quorate/protocol';
+import { methods, type RequestOp, RequestOp as RequestOpCodec, type TxnRequest } from '@quorate/protocol';
+import { requestText } from '@quorate/protocol/conventions';
+import { cursor, readTag, readUint64Bigint, wireType } from '@quorate/protocol/wire';
 
 /** Field numbers: `count` of RangeResponse, `deleted` of DeleteRangeResponse, `succeeded` of TxnResponse. */
 const countField = 4;

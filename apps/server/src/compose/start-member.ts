@@ -1,7 +1,7 @@
 import type { MemberEnd } from '@quorate/member';
-import { type Machine, runMember, type Services } from '@quorate/member/internal';
-import { freeBytesIn, NodeClock, NodeRandom } from '@quorate/node-ports';
-import { MemberDisk } from '@quorate/node-ports/internal';
+import { type Machine, runMember, type Services } from '@quorate/member';
+import { NodeClock, NodeRandom } from '@quorate/node-ports';
+import { freeBytesIn, MemberDisk } from '@quorate/node-ports/process';
 import type { Disk, Failpoints } from '@quorate/ports';
 import type { ConfigFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
@@ -23,7 +23,7 @@ export interface MemberHost {
   readonly isEmbedded?: boolean;
   /** Keeps the files in memory, and not on the machine's disk. */
   readonly memoryDisk?: Disk | undefined;
-  /** For fault tests; see packages/failpoints/failpoints.md. */
+  /** For fault tests; see apps/server/failpoints.md. */
   readonly failpoints?: Failpoints | undefined;
   readonly configFile?: ConfigFile | undefined;
   /** Cancels the start. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { parseGoDuration } from '@quorate/go-duration';
-import { quotaBytesDefault } from '@quorate/member/internal';
+import { parseGoDuration } from '@quorate/go-text';
+import { quotaBytesDefault } from '@quorate/member';
 import { ConfigError } from './config-error.ts';
 import { discoverySettings } from './discovery-settings.ts';
 import type { EtcdUrl } from './etcd-url.ts';

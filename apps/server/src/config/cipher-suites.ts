@@ -1,5 +1,4 @@
-import { allowShortKeys } from '@quorate/certificates';
-import { tls13Suites } from '@quorate/certificates/internal';
+import { allowShortKeys, tls13Suites } from '@quorate/go-net';
 import { TlsSetupError } from './tls-setup-error.ts';
 
 /** OpenSSL's names for the TLS 1.2 suites that Go supports. */

@@ -1,4 +1,4 @@
-import { parseArguments } from '@quorate/node-ports';
+import { parseArguments } from '@quorate/go-text';
 import { refuseUsage } from './config-error.ts';
 import { type FlagKind, FlagValueError } from './flag-kind.ts';
 import { type FlagName, flagDefinition, ignoredFlags, isFlagName } from './flags.ts';

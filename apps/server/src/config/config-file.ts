@@ -1,4 +1,4 @@
-import { parseGoDuration } from '@quorate/go-duration';
+import { parseGoDuration } from '@quorate/go-text';
 import { isScalar, type Scalar } from 'yaml';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
 import { fileKey, pathOfFlag } from './file-keys.ts';

@@ -1,4 +1,4 @@
-import { startupFiles } from '@quorate/node-ports/internal/blocking';
+import { startupFiles } from '@quorate/node-ports/blocking';
 import { accessFlags } from './access-flags.ts';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
 import { type FlagKind, FlagValueError } from './flag-kind.ts';

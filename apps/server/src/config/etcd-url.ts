@@ -1,6 +1,5 @@
 import { isIP } from 'node:net';
-import { splitList } from '@quorate/ports';
-import { checkUrl, portMax, withValidBrackets } from '@quorate/ports/internal';
+import { checkUrl, portMax, splitList, withValidBrackets } from '@quorate/go-text';
 
 /** A parsed URL of the kind that etcd accepts, to listen on or to connect to. */
 export interface EtcdUrl {

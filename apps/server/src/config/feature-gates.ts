@@ -1,4 +1,4 @@
-import { parseBoolean } from '@quorate/node-ports';
+import { parseBoolean } from '@quorate/go-text';
 import { ConfigError } from './config-error.ts';
 import { FlagValueError } from './flag-kind.ts';
 

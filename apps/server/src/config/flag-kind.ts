@@ -1,8 +1,5 @@
-import { parseGoDuration } from '@quorate/go-duration';
-import { parseBoolean } from '@quorate/node-ports';
-import { splitList } from '@quorate/ports';
-import { parseSize } from '@quorate/ports/internal';
-import { parseHexId } from '@quorate/protocol';
+import { parseBoolean, parseGoDuration, parseSize, splitList } from '@quorate/go-text';
+import { parseHexId } from '@quorate/protocol/conventions';
 import { EtcdUrlError, parseEtcdUrls } from './etcd-url.ts';
 
 /** The value is not valid for its flag. The message is the part after `invalid value "…" for flag -name: `. */

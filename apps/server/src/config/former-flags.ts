@@ -1,5 +1,5 @@
-import { parseBoolean } from '@quorate/node-ports';
-import { startupFiles } from '@quorate/node-ports/internal/blocking';
+import { parseBoolean } from '@quorate/go-text';
+import { startupFiles } from '@quorate/node-ports/blocking';
 import { ConfigError, type ConfigNotice } from './config-error.ts';
 import { type FeatureGate, parseGatePairs } from './feature-gates.ts';
 import { type FlagKind, flag } from './flag-kind.ts';

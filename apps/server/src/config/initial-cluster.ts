@@ -1,4 +1,4 @@
-import { splitNamedList } from '@quorate/ports';
+import { splitNamedList } from '@quorate/go-text';
 import { ConfigError } from './config-error.ts';
 import { type EtcdUrl, EtcdUrlError, parseEtcdUrls } from './etcd-url.ts';
 

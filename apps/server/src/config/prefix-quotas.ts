@@ -1,5 +1,5 @@
+import { parseSize } from '@quorate/go-text';
 import type { MemberOptions } from '@quorate/member';
-import { parseSize } from '@quorate/ports/internal';
 import { ConfigError } from './config-error.ts';
 
 /** Reads the items of `--quota-prefix`. If a prefix is repeated, the last one counts. Throws a `ConfigError`. */

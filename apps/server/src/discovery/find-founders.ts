@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
-import { addressesOf, awaitAddresses } from '@quorate/discovery/internal';
+import { addressesOf, awaitAddresses } from '@quorate/go-net';
 import { hostTimerMsMax, type Logger } from '@quorate/ports';
-import { memberIdFromPeerUrls } from '@quorate/snapshot';
+import { memberIdFromPeerUrls } from '@quorate/snapshot/cluster';
 import { ConfigError } from '../config/config-error.ts';
 import type { DiscoveryService } from '../config/discovery-settings.ts';
 import { urlTexts } from '../config/etcd-url.ts';

@@ -1,4 +1,4 @@
-import { DiscoveryError } from '@quorate/discovery';
+import { DiscoveryError } from '@quorate/go-net';
 import { silentLogger } from '@quorate/ports';
 import { expect, it } from 'vitest';
 import { parseEtcdUrls } from '../config/etcd-url.ts';

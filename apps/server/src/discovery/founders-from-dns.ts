@@ -1,8 +1,7 @@
 import type { SrvRecord } from 'node:dns';
 import { setMaxListeners } from 'node:events';
-import { DiscoveryError, lookUpService, type SrvLookup } from '@quorate/discovery';
-import { hostTimerMsMax, type Logger } from '@quorate/ports';
-import { unlessAborted } from '@quorate/protocol/internal';
+import { DiscoveryError, lookUpService, type SrvLookup } from '@quorate/go-net';
+import { hostTimerMsMax, type Logger, unlessAborted } from '@quorate/ports';
 import { ConfigError } from '../config/config-error.ts';
 import { type EtcdUrl, urlTexts } from '../config/etcd-url.ts';
 import { type InitialCluster, readInitialCluster } from '../config/initial-cluster.ts';

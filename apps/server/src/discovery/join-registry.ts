@@ -1,6 +1,6 @@
-import { formatGoDuration } from '@quorate/go-duration';
+import { formatGoDuration } from '@quorate/go-text';
 import type { Logger } from '@quorate/ports';
-import { exponentialBackoffMs } from '@quorate/protocol/internal';
+import { exponentialBackoffMs } from '@quorate/ports';
 import { ConfigError } from '../config/config-error.ts';
 import { urlTexts } from '../config/etcd-url.ts';
 import { type InitialCluster, readInitialCluster } from '../config/initial-cluster.ts';

@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { hexId, prefixEnd, SortOrder, SortTarget, services } from '@quorate/protocol';
+import { prefixEnd, SortOrder, SortTarget, services } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { ServiceConnection } from './service-connection.ts';
 import { isTemporary } from './service-error.ts';
 

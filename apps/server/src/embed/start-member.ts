@@ -1,7 +1,7 @@
 import { addAbortListener } from 'node:events';
 import zlib from 'node:zlib';
-import { type OptionNames, optionProblem } from '@quorate/protocol/internal';
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { type OptionNames, optionProblem } from '@quorate/go-text';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { serveMember } from '../compose/start-member.ts';
 import { ConfigError } from '../config/config-error.ts';
 import { readConfig } from '../config/read-config.ts';

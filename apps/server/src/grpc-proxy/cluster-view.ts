@@ -1,5 +1,6 @@
 import type { MemberView } from '@quorate/grpc-server';
-import { cursor, fieldTag, RangeResponse, ResponseHeader, readLength } from '@quorate/protocol';
+import { RangeResponse, ResponseHeader } from '@quorate/protocol';
+import { cursor, fieldTag, readLength } from '@quorate/protocol/wire';
 
 const headerTag = fieldTag(RangeResponse, 'header');
 

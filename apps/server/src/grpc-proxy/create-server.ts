@@ -1,7 +1,8 @@
-import { GRPC_OVERHEAD_BYTES, GrpcServer, type GrpcServerOptions } from '@quorate/grpc-server';
+import { GrpcServer, type GrpcServerOptions } from '@quorate/grpc-server';
+import { GRPC_OVERHEAD_BYTES } from '@quorate/grpc-server/etcd';
 import type { Logger } from '@quorate/ports';
 import { methods } from '@quorate/protocol';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import { requestStats } from '../compose/request-stats.ts';
 import type { ProxyValues } from './proxy-flags.ts';
 

@@ -1,7 +1,9 @@
 import { hostname } from 'node:os';
-import { ClientVersions, etcdGate, HealthService, type HttpOrigin, toEtcdError } from '@quorate/grpc-server';
+import { HealthService, toEtcdError } from '@quorate/grpc-server';
+import { ClientVersions, etcdGate } from '@quorate/grpc-server/etcd';
+import type { HttpOrigin } from '@quorate/grpc-server/http';
 import { NodeClock } from '@quorate/node-ports';
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import { ClientListeners } from '../compose/client-listeners.ts';
 import { ConfigError } from '../config/config-error.ts';
 import { type EtcdUrl, EtcdUrlError, parseEtcdUrl } from '../config/etcd-url.ts';

@@ -1,16 +1,8 @@
 import { type KeySpace, onlyReads } from '@quorate/client-core';
-import {
-  type AnyMethod,
-  type Call,
-  EventsEncoder,
-  streaming,
-  unary,
-  WatchMeasures,
-  WatchStream,
-} from '@quorate/grpc-server';
-import { keepAliveStreams } from '@quorate/grpc-server/internal';
+import { type AnyMethod, type Call, streaming, unary } from '@quorate/grpc-server';
+import { EventsEncoder, keepAliveStreams, WatchMeasures, WatchStream } from '@quorate/grpc-server/etcd';
 import { type MethodDescriptor, methods, services } from '@quorate/protocol';
-import { limits, type Sharing } from '@quorate/sharing';
+import { limits, type Sharing } from '@quorate/scheduler';
 import { callerOf, type Upstream } from '../upstream/upstream.ts';
 import { RangeCache } from './cache/range-cache.ts';
 import { CallForwarder } from './call-forwarder.ts';

@@ -1,5 +1,5 @@
-import { hexId } from '@quorate/protocol';
-import { clusterIdFromMemberIds, memberIdFromPeerUrls } from '@quorate/snapshot';
+import { hexId } from '@quorate/protocol/conventions';
+import { clusterIdFromMemberIds, memberIdFromPeerUrls } from '@quorate/snapshot/cluster';
 import { describe, expect, it } from 'vitest';
 import { readInitialCluster } from '../config/initial-cluster.ts';
 import { foundingCluster } from './member-id.ts';

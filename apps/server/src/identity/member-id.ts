@@ -1,4 +1,4 @@
-import { clusterIdFromMemberIds, memberIdFromPeerUrls } from '@quorate/snapshot';
+import { clusterIdFromMemberIds, memberIdFromPeerUrls } from '@quorate/snapshot/cluster';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { InitialCluster } from '../config/initial-cluster.ts';
 

@@ -1,7 +1,7 @@
 import { lstat, rm } from 'node:fs/promises';
 import { connect, createServer, isIPv6 } from 'node:net';
-import { addressesOf } from '@quorate/discovery/internal';
-import type { ListenAddress } from '@quorate/grpc-server';
+import { addressesOf } from '@quorate/go-net';
+import type { ListenAddress } from '@quorate/grpc-server/listening';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 

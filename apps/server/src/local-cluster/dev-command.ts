@@ -1,4 +1,4 @@
-import { endProgram } from '@quorate/node-ports';
+import { endProgram } from '@quorate/node-ports/process';
 import { ConfigError } from '../config/config-error.ts';
 import { flag } from '../config/flag-kind.ts';
 import { flags, isFlagName } from '../config/flags.ts';

@@ -1,4 +1,4 @@
-import { sleepAtExit } from '@quorate/node-ports/internal/blocking';
+import { sleepAtExit } from '@quorate/node-ports/blocking';
 import { Backlog, type Chunk } from './backlog.ts';
 import type { LogOutput, Loss, Outcome } from './line-writer.ts';
 import { pipeWriteBytesMax } from './log-calls.ts';

@@ -1,6 +1,6 @@
 import { constants, type Stats } from 'node:fs';
-import { FileThread, noteBlocked } from '@quorate/node-ports/internal';
-import { logFiles } from '@quorate/node-ports/internal/blocking';
+import { logFiles } from '@quorate/node-ports/blocking';
+import { FileThread, noteBlocked } from '@quorate/node-ports/process';
 
 /** Work on a log. It yields whenever it has to wait. Unlike a promise, it can be continued without an event loop. */
 export type LogSteps<Result> = Generator<undefined, Result, void>;

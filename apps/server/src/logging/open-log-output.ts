@@ -1,5 +1,5 @@
 import { constants } from 'node:fs';
-import { logFiles } from '@quorate/node-ports/internal/blocking';
+import { logFiles } from '@quorate/node-ports/blocking';
 import type { LogRotation } from '../config/server-config.ts';
 import { appending, LineWriter, type LogOutput } from './line-writer.ts';
 import { LogCalls } from './log-calls.ts';

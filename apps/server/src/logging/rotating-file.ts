@@ -1,4 +1,4 @@
-import { logFiles } from '@quorate/node-ports/internal/blocking';
+import { logFiles } from '@quorate/node-ports/blocking';
 import type { LogRotation } from '../config/server-config.ts';
 import { appending, LineWriter, type LogOutput, type Loss, SteppedOutput } from './line-writer.ts';
 import { type FileFacts, isFile, LogCalls, type LogSteps } from './log-calls.ts';

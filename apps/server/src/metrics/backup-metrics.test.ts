@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { MemberBackups } from '@quorate/member/internal';
+import type { MemberBackups } from '@quorate/member';
 import { expect, it } from 'vitest';
 import { backupMetrics } from './backup-metrics.ts';
 

@@ -1,4 +1,4 @@
-import type { MemberBackups } from '@quorate/member/internal';
+import type { MemberBackups } from '@quorate/member';
 import { counter, gauge } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 

@@ -1,5 +1,6 @@
-import type { ClientVersions, MethodMetrics, ServerMetrics, WatchMeasures } from '@quorate/grpc-server';
+import type { ServerMetrics } from '@quorate/grpc-server';
 import { statusCodeNames } from '@quorate/grpc-server';
+import type { ClientVersions, MethodMetrics, WatchMeasures } from '@quorate/grpc-server/etcd';
 import { counter, counters, histogram, histograms, type Labels, type MetricFamily } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 

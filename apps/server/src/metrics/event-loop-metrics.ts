@@ -1,6 +1,6 @@
 import { createHistogram } from 'node:perf_hooks';
-import { formatGoDuration } from '@quorate/go-duration';
-import { type Stall, watchStalls } from '@quorate/node-ports/internal';
+import { formatGoDuration } from '@quorate/go-text';
+import { type Stall, watchStalls } from '@quorate/node-ports/process';
 import type { Logger } from '@quorate/ports';
 import { threadQueuedMs } from '../process/proc-file.ts';
 import { counters, gauge, gauges, type MetricFamily } from './metric-family.ts';

@@ -1,5 +1,5 @@
 import { statfs } from 'node:fs/promises';
-import { freeBytesIn } from '@quorate/node-ports';
+import { freeBytesIn } from '@quorate/node-ports/process';
 import type { Clock } from '@quorate/ports';
 import { gauges } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';

@@ -1,6 +1,7 @@
 import type { Member } from '@quorate/member';
 import type { Histogram, OutcomeHistograms } from '@quorate/ports';
-import { AlarmType, AlarmTypeTable, etcdVersion, hexId } from '@quorate/protocol';
+import { AlarmType, AlarmTypeTable } from '@quorate/protocol';
+import { etcdVersion, hexId } from '@quorate/protocol/conventions';
 import { type FeatureGates, featureStages } from '../config/feature-gates.ts';
 import { quorateCommit, quorateVersion } from '../version.ts';
 import { counter, counters, gauge, gauges, histogram, histograms, type Series } from './metric-family.ts';

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { CallMetrics, type ServerMetrics } from '@quorate/grpc-server';
+import type { ServerMetrics } from '@quorate/grpc-server';
+import { CallMetrics } from '@quorate/grpc-server/etcd';
 import { exponentialBounds } from '@quorate/ports';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type EmbeddedMember, startMember } from '../embed/start-member.ts';

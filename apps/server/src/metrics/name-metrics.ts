@@ -1,7 +1,6 @@
-import { keyText } from '@quorate/ports/internal';
-import type { KeyUsage } from '@quorate/protocol';
-import type { ActivityCaller } from '@quorate/protocol/internal';
-import { weightOf } from '@quorate/protocol/internal';
+import { keyText } from '@quorate/go-text';
+import type { ActivityCaller, KeyUsage } from '@quorate/protocol';
+import { weightOf } from '@quorate/protocol/conventions';
 import type { Activity, Period } from '../activity/activity.ts';
 import type { Load } from '../activity/load.ts';
 import { keyBytesMax } from '../activity/request-keys.ts';

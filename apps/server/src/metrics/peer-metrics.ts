@@ -1,5 +1,6 @@
-import type { HttpPeerTransport, PeerCounters } from '@quorate/peer';
-import { hexId } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
+import type { HttpPeerTransport } from '../peer/http-peer-transport.ts';
+import type { PeerCounters } from '../peer/peer-counters.ts';
 import { counters, gauges, histograms, type Series } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 

@@ -1,5 +1,5 @@
+import { keyText } from '@quorate/go-text';
 import type { Member } from '@quorate/member';
-import { keyText } from '@quorate/ports/internal';
 import { counters, gauges, type Series } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 

@@ -1,5 +1,5 @@
 import type { Member } from '@quorate/member';
-import { hexId } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { gauge, gauges } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 

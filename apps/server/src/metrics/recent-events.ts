@@ -1,5 +1,5 @@
 import { type Clock, Periodic } from '@quorate/ports';
-import { type RecentEvent, recentEventMinutes } from '@quorate/protocol/internal';
+import { type RecentEvent, recentEventMinutes } from '@quorate/protocol/conventions';
 import { gauges } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 

@@ -1,6 +1,6 @@
 import { lstat, readdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { type Clock, type Logger, Periodic } from '@quorate/ports';
 import { gauge } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';

@@ -1,4 +1,4 @@
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import { gauge } from './metric-family.ts';
 import type { MetricGroup } from './metric-registry.ts';
 

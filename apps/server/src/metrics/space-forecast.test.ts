@@ -1,4 +1,4 @@
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { MetricRegistry } from './metric-registry.ts';
 import { SpaceForecast } from './space-forecast.ts';

@@ -1,4 +1,4 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { Member } from '@quorate/member';
 import { type Clock, type Logger, Periodic } from '@quorate/ports';
 import { gauges } from './metric-family.ts';

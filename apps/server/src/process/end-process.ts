@@ -1,4 +1,4 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { MemberEnd } from '@quorate/member';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { errorFields } from './guard-process.ts';

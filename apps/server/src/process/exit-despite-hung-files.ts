@@ -1,4 +1,4 @@
-import { startupFiles } from '@quorate/node-ports/internal/blocking';
+import { startupFiles } from '@quorate/node-ports/blocking';
 
 /**
  * Node's exit waits for its threads, so it never ends while a call hangs in a file system, such as a backup folder

@@ -1,6 +1,6 @@
 import { silentLogger } from '@quorate/ports';
-import { Account, Sharing } from '@quorate/sharing';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
+import { Account, Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { MemoryWatch } from './memory-watch.ts';
 

@@ -1,7 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { type Clock, type Logger, RepeatedWarning } from '@quorate/ports';
-import { limits, type Sharing } from '@quorate/sharing';
+import { limits, type Sharing } from '@quorate/scheduler';
 import { collectGarbage } from './collect-garbage.ts';
 
 const mebibyte = 1024 ** 2;

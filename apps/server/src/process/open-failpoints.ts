@@ -1,7 +1,8 @@
-import { FailpointServer, FailpointSet } from '@quorate/failpoints';
 import { NodeClock, NodeRandom } from '@quorate/node-ports';
-import { lastWords } from '@quorate/node-ports/internal/blocking';
+import { lastWords } from '@quorate/node-ports/blocking';
 import type { Failpoints } from '@quorate/ports';
+import { FailpointServer } from '../failpoints/failpoint-server.ts';
+import { FailpointSet } from '../failpoints/failpoint-set.ts';
 import type { RootLogger } from '../logging/root-logger.ts';
 import { crashStatus } from './guard-process.ts';
 

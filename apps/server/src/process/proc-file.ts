@@ -1,4 +1,4 @@
-import { kernelFiles } from '@quorate/node-ports/internal/blocking';
+import { kernelFiles } from '@quorate/node-ports/blocking';
 
 /** The kernel's data about this process; zeros if there is no /proc. */
 export interface ProcessFacts {

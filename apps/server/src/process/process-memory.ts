@@ -2,7 +2,7 @@ import { access } from 'node:fs/promises';
 import { totalmem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 import type { Logger } from '@quorate/ports';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import { memoryBytesMin } from '../config/flags.ts';
 import { type MappedBytes, readMappedBytesMax, readReservedBytes } from './proc-file.ts';
 

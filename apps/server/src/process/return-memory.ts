@@ -1,6 +1,6 @@
 import type { FunctionDefinitions } from 'node:ffi';
 import { getHeapStatistics } from 'node:v8';
-import { loadFfi } from '@quorate/node-ports';
+import { loadFfi } from '@quorate/node-ports/process';
 import { readMappedBytesMax } from './proc-file.ts';
 
 /** Memory counts as unused if it was at each of this many looks. Under load, garbage soon fills it again. */

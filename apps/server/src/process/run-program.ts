@@ -1,8 +1,8 @@
 import { basename } from 'node:path';
 import { isatty } from 'node:tty';
-import { endProgram } from '@quorate/node-ports';
-import { startupFiles } from '@quorate/node-ports/internal/blocking';
-import { decodeText } from '@quorate/protocol/internal';
+import { decodeText } from '@quorate/go-text';
+import { startupFiles } from '@quorate/node-ports/blocking';
+import { endProgram } from '@quorate/node-ports/process';
 import { type ConfigFile, type ProgramPlan, readConfig } from '../config/read-config.ts';
 import type { LogSettings, ServerConfig } from '../config/server-config.ts';
 import { visibleArguments } from '../config/visible-arguments.ts';

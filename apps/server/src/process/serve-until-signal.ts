@@ -1,4 +1,4 @@
-import { endBySignal } from '@quorate/node-ports';
+import { endBySignal } from '@quorate/node-ports/process';
 import { hostTimerMsMax } from '@quorate/ports';
 import { writeLastWords } from '../logging/gap-recorder.ts';
 import type { RootLogger } from '../logging/root-logger.ts';

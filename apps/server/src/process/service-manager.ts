@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { loadFfi } from '@quorate/node-ports';
+import { loadFfi } from '@quorate/node-ports/process';
 import type { Logger } from '@quorate/ports';
 
 /** The states that can be reported to a service manager; see sd_notify(3). */

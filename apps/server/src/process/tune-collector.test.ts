@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import type { Services } from '@quorate/member/internal';
-import { loadFfi } from '@quorate/node-ports';
+import type { Services } from '@quorate/member';
+import { loadFfi } from '@quorate/node-ports/process';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { hugePageSwitch } from './return-memory.ts';
 import { burstWatch, heapGrowingPercent, upkeepWatch } from './tune-collector.ts';

@@ -1,7 +1,7 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { measureMemory } from 'node:vm';
-import type { Services } from '@quorate/member/internal';
-import { bytesAllowed, limits } from '@quorate/sharing';
+import type { Services } from '@quorate/member';
+import { bytesAllowed, limits } from '@quorate/scheduler';
 import { processMemoryBytes } from './process-memory.ts';
 import { hugePageSwitch, memoryReturner } from './return-memory.ts';
 

@@ -1,10 +1,11 @@
 import { Readable } from 'node:stream';
 import { readEndpoint } from '@quorate/client-core';
-import { type DatabaseRequest, decodeMembers } from '@quorate/member';
-import { PeerClient, type PeerHttp } from '@quorate/peer';
-import { silentLogger } from '@quorate/ports';
-import { transferMsMax } from '@quorate/ports/internal';
+import type { DatabaseRequest } from '@quorate/member';
+import { silentLogger, transferMsMax } from '@quorate/ports';
 import { type RangeRequest, SnapshotResponse, services } from '@quorate/protocol';
+import { decodeMembers } from '@quorate/snapshot/cluster';
+import { PeerClient } from '../peer/client/peer-client.ts';
+import type { PeerHttp } from '../peer/http/peer-request.ts';
 import type { ClientTls } from '../tls/client-tls.ts';
 import { timeoutSignal, Upstream } from '../upstream/upstream.ts';
 

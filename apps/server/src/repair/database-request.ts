@@ -1,7 +1,8 @@
 import type { IncomingMessage } from 'node:http';
 import type { Member } from '@quorate/member';
-import { type PeerClient, PeerRequestError, type PeerRequests } from '@quorate/peer';
 import type { ServerConfig } from '../config/server-config.ts';
+import type { PeerClient } from '../peer/client/peer-client.ts';
+import { PeerRequestError, type PeerRequests } from '../peer/listener/peer-requests.ts';
 
 /** After this status, a member of any release asks at the client port, whose rules then apply. */
 const notFound = 404;

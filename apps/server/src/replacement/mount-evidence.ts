@@ -1,7 +1,7 @@
 import { lstat, readFile, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { MarkerFile } from '@quorate/member/internal';
-import { hexId } from '@quorate/protocol';
+import type { MarkerFile } from '@quorate/member';
+import { hexId } from '@quorate/protocol/conventions';
 
 /** Returns the id of the file system that a path is on; undefined if the path does not exist. */
 export type DeviceOf = (path: string) => Promise<number | undefined>;

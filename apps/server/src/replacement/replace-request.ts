@@ -1,12 +1,12 @@
 import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { listsHost } from '@quorate/certificates';
-import { commonNameOf } from '@quorate/grpc-server';
-import { type ClusterMember, decodeMember, type Member, MemberError } from '@quorate/member';
-import { refusalOf } from '@quorate/member/internal';
-import { PeerRequestError } from '@quorate/peer';
+import { listsHost } from '@quorate/go-net';
+import { commonNameOf } from '@quorate/grpc-server/listening';
+import { type Member, MemberError, refusalOf } from '@quorate/member';
+import { type ClusterMember, decodeMember } from '@quorate/snapshot/cluster';
 import { certificateOf } from '../admission/member-proof.ts';
 import { parseEtcdUrl } from '../config/etcd-url.ts';
+import { PeerRequestError } from '../peer/listener/peer-requests.ts';
 
 /** The statuses of a `ReplacementRefusal`. After any other error, the member that asks tries the next one. */
 export const refusalStatus = { final: 403, notYet: 409 } as const;

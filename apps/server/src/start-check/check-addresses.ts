@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { lstat } from 'node:fs/promises';
 import { createServer, isIPv6, type Server } from 'node:net';
 import { dirname } from 'node:path';
-import { type ListenAddress, listenTcp } from '@quorate/grpc-server';
+import { type ListenAddress, listenTcp } from '@quorate/grpc-server/listening';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { isAnswered, listenersOf } from '../listening/listen-addresses.ts';

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import { checkServerName, verifyChain } from '@quorate/certificates';
-import { readUrl } from '@quorate/ports/internal';
+import { checkServerName, verifyChain } from '@quorate/go-net';
+import { readUrl } from '@quorate/go-text';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { TlsMaterial } from '../tls/tls-material.ts';
 

@@ -1,8 +1,11 @@
-import type { TlsConnectOptions } from '@quorate/certificates';
-import { lookUpHost } from '@quorate/discovery/internal';
-import { type HttpPeerTransport, PeerClient, type PeerError, PeerHttp } from '@quorate/peer';
-import { hexId } from '@quorate/protocol';
+import type { TlsConnectOptions } from '@quorate/go-net';
+import { lookUpHost } from '@quorate/go-net';
+import { hexId } from '@quorate/protocol/conventions';
 import { unauthorized } from '../admission/member-proof.ts';
+import { PeerClient } from '../peer/client/peer-client.ts';
+import { PeerHttp } from '../peer/http/peer-request.ts';
+import type { HttpPeerTransport } from '../peer/http-peer-transport.ts';
+import type { PeerError } from '../peer/peer-error.ts';
 import type { StartProblem } from './start-check.ts';
 import { withoutPauses } from './without-pauses.ts';
 

@@ -1,6 +1,6 @@
 import { EncryptionKey } from '@quorate/backup';
-import { silentLogger, splitList } from '@quorate/ports';
-import { readUrl } from '@quorate/ports/internal';
+import { readUrl, splitList } from '@quorate/go-text';
+import { silentLogger } from '@quorate/ports';
 import { tokenSettings } from '../auth/token-settings.ts';
 import { isSecure } from '../config/etcd-url.ts';
 import { requireProtection } from '../config/require-protection.ts';

@@ -1,7 +1,7 @@
 import type { MemberState } from '@quorate/member';
-import type { HttpPeerTransport } from '@quorate/peer';
 import type { ConfigFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
+import type { HttpPeerTransport } from '../peer/http-peer-transport.ts';
 import type { MemberTls } from '../tls/member-tls.ts';
 import type { Dialing } from './check-peers.ts';
 import type { StartFiles } from './start-files.ts';

@@ -1,5 +1,5 @@
 import { type Logger, silentLogger } from '@quorate/ports';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { MetricRegistry } from '../metrics/metric-registry.ts';
 import { StartCheck, type StartProblem } from './start-check.ts';

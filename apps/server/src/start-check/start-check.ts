@@ -1,4 +1,4 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { type Clock, type Logger, Periodic, type Timer } from '@quorate/ports';
 import { gauges } from '../metrics/metric-family.ts';
 import type { MetricGroup } from '../metrics/metric-registry.ts';

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { afterAll, expect, it, vi } from 'vitest';
 import { requireWritable } from './check-directories.ts';
 import { StartFiles } from './start-files.ts';

@@ -1,5 +1,5 @@
 import { openTarget } from '@quorate/backup';
-import { addressesOf } from '@quorate/discovery/internal';
+import { addressesOf } from '@quorate/go-net';
 import { NodeDisk } from '@quorate/node-ports';
 import type { Clock } from '@quorate/ports';
 import { hasWal } from '@quorate/wal';

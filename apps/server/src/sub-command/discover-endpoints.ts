@@ -1,10 +1,5 @@
-import {
-  type ClientEndpoint,
-  DiscoveryError,
-  discoverClientEndpoints,
-  validateSecureEndpoints,
-} from '@quorate/discovery';
-import { startupFiles } from '@quorate/node-ports/internal/blocking';
+import { type ClientEndpoint, DiscoveryError, discoverClientEndpoints, validateSecureEndpoints } from '@quorate/go-net';
+import { startupFiles } from '@quorate/node-ports/blocking';
 import type { Logger } from '@quorate/ports';
 import { ConfigError } from '../config/config-error.ts';
 import { flag } from '../config/flag-kind.ts';

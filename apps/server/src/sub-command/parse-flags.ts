@@ -1,4 +1,4 @@
-import { parseArguments } from '@quorate/node-ports';
+import { parseArguments } from '@quorate/go-text';
 import { refuseUsage } from '../config/config-error.ts';
 import { FlagValueError } from '../config/flag-kind.ts';
 import type { FlagTable, ValuesOf } from './sub-command.ts';

@@ -1,4 +1,4 @@
-import { endProgram } from '@quorate/node-ports';
+import { endProgram } from '@quorate/node-ports/process';
 import { ConfigError } from '../config/config-error.ts';
 import { visibleArguments } from '../config/visible-arguments.ts';
 import { withoutSecrets } from '../config/without-secrets.ts';

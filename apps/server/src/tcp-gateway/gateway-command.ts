@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { addressesOf, isUnanswered } from '@quorate/discovery/internal';
+import { addressesOf, isUnanswered } from '@quorate/go-net';
+import { portMax, readUrl, withValidBrackets } from '@quorate/go-text';
 import { RepeatedWarning } from '@quorate/ports';
-import { portMax, readUrl, withValidBrackets } from '@quorate/ports/internal';
 import { ConnectionBudget, clientConnectionsMax } from '../compose/connection-limits.ts';
 import { ConfigError } from '../config/config-error.ts';
 import { flag } from '../config/flag-kind.ts';

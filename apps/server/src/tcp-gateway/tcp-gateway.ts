@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
-import { formatGoDuration } from '@quorate/go-duration';
-import { keepAlive, listenTcp } from '@quorate/grpc-server';
+import { formatGoDuration } from '@quorate/go-text';
+import { keepAlive, listenTcp } from '@quorate/grpc-server/listening';
 import { hostTimerMsMax, type Logger } from '@quorate/ports';
 import type { Backend, Backends } from './backends.ts';
 

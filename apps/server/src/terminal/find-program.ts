@@ -1,7 +1,7 @@
 import { constants } from 'node:fs';
 import { delimiter, dirname, join, relative, resolve } from 'node:path';
-import { startupFiles } from '@quorate/node-ports/internal/blocking';
-import { shellWord } from '@quorate/ports/internal';
+import { shellWord } from '@quorate/go-text';
+import { startupFiles } from '@quorate/node-ports/blocking';
 
 /** What each of the two programs may be called, the preferred name first, and the package that contains it. */
 const programs = {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { shellCommand } from '@quorate/ports/internal';
+import { shellCommand } from '@quorate/go-text';
 import { isSecure } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 

@@ -1,4 +1,4 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { LogFields } from '@quorate/ports';
 import type { LogEntry } from '../logging/log-line.ts';
 

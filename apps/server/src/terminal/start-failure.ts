@@ -1,8 +1,8 @@
 import { userInfo } from 'node:os';
 import { dirname, resolve } from 'node:path';
-import { startupFiles } from '@quorate/node-ports/internal/blocking';
+import { shellCommand } from '@quorate/go-text';
+import { startupFiles } from '@quorate/node-ports/blocking';
 import { DiskError } from '@quorate/ports';
-import { shellCommand } from '@quorate/ports/internal';
 import type { EtcdUrl } from '../config/etcd-url.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { type AddressFlags, isListenError, type ListenError, listenFailure } from './listen-failure.ts';

@@ -1,5 +1,5 @@
-import { hexId } from '@quorate/protocol';
-import { memberIdFromPeerUrls } from '@quorate/snapshot';
+import { hexId } from '@quorate/protocol/conventions';
+import { memberIdFromPeerUrls } from '@quorate/snapshot/cluster';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { readConfig } from '../config/read-config.ts';
 import { createTerminalLog } from './terminal-log.ts';

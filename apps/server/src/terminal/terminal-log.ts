@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { styleText } from 'node:util';
+import { visibleText } from '@quorate/go-text';
 import type { LogFields } from '@quorate/ports';
-import { visibleText } from '@quorate/ports/internal';
-import { hexId } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { ServerConfig } from '../config/server-config.ts';
 import { withoutSecrets } from '../config/without-secrets.ts';
 import { foundingCluster } from '../identity/member-id.ts';

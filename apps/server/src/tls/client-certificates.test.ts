@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { Socket } from 'node:net';
-import { createCertificate } from '@quorate/certificates';
+import { createCertificate } from '@quorate/go-net';
 import { silentLogger } from '@quorate/ports';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { certificateMetrics } from '../metrics/certificate-metrics.ts';

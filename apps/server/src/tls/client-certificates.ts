@@ -1,6 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
-import { expiryOf } from '@quorate/certificates/internal';
+import { expiryOf } from '@quorate/go-net';
 import type { UsedCertificate } from './tls-material.ts';
 
 /** How many certificates are remembered. Those that expire first are kept, because only they need attention. */

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext, type PeerCertificate, type SecureContext } from 'node:tls';
-import { checkServerName, type TlsConnectOptions } from '@quorate/certificates';
-import { commonNameOf } from '@quorate/grpc-server';
+import { checkServerName, type TlsConnectOptions } from '@quorate/go-net';
+import { commonNameOf } from '@quorate/grpc-server/listening';
 import type { Logger } from '@quorate/ports';
 import type { TlsMaterial, TlsSources, UsedCertificate } from './tls-material.ts';
 import { type CertificatePolicy, policyProblem } from './verify-peer-certificate.ts';

@@ -1,4 +1,4 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { Logger } from '@quorate/ports';
 import type { UsedCertificate } from './tls-material.ts';
 

@@ -1,7 +1,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { dirname, join, resolve } from 'node:path';
-import { createCertificate } from '@quorate/certificates';
-import { ownCertificateFiles } from '@quorate/node-ports/internal/blocking';
+import { createCertificate } from '@quorate/go-net';
+import { ownCertificateFiles } from '@quorate/node-ports/blocking';
 
 /** A certificate that becomes valid within so many milliseconds is kept: clocks are often corrected by a little. */
 const aheadMsMax = 60_000;

@@ -8,13 +8,14 @@ import {
   type TlsOptions,
 } from 'node:tls';
 import {
+  addressesOf,
   CertificateError,
   DeferringTlsServer,
+  namesOf,
   presentedCertificates,
   refuseClient,
   verifyChain,
-} from '@quorate/certificates';
-import { addressesOf, namesOf } from '@quorate/discovery/internal';
+} from '@quorate/go-net';
 import type { Logger } from '@quorate/ports';
 import type { ClientCertificates } from './client-certificates.ts';
 import type { TlsSources, UsedCertificate } from './tls-material.ts';

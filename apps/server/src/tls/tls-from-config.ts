@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import { serverNameOf } from '@quorate/go-text';
 import type { Logger } from '@quorate/ports';
-import { serverNameOf } from '@quorate/ports/internal';
 import type { ServerConfig, TransportSecurity } from '../config/server-config.ts';
 import { TlsSetupError } from '../config/tls-setup-error.ts';
 import { ClientCertificates } from './client-certificates.ts';

@@ -1,7 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import type { SecureContextOptions } from 'node:tls';
-import { type Authorities, authoritiesIn } from '@quorate/certificates';
 import {
+  type Authorities,
+  authoritiesIn,
   checkKeyPair,
   type Expiry,
   expiriesIn,
@@ -10,8 +11,8 @@ import {
   readRevocationLists,
   usableAuthoritiesIn,
   withChosenOptions,
-} from '@quorate/certificates/internal';
-import { tlsFiles } from '@quorate/node-ports/internal/blocking';
+} from '@quorate/go-net';
+import { tlsFiles } from '@quorate/node-ports/blocking';
 import { opensslCiphers } from '../config/cipher-suites.ts';
 import type { ReadFile } from '../config/read-config.ts';
 import type { TlsVersion } from '../config/server-config.ts';

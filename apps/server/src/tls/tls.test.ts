@@ -16,8 +16,8 @@ import {
   type TlsConnectOptions,
   tag,
   toPem,
-} from '@quorate/certificates';
-import { HandshakeFailures } from '@quorate/grpc-server';
+} from '@quorate/go-net';
+import { HandshakeFailures } from '@quorate/grpc-server/listening';
 import { silentLogger } from '@quorate/ports';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { parseEtcdUrls } from '../config/etcd-url.ts';

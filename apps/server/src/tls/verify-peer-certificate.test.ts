@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { createCertificate } from '@quorate/certificates';
+import { createCertificate } from '@quorate/go-net';
 import { expect, it } from 'vitest';
 import { policyProblem, verifyPeerCertificate } from './verify-peer-certificate.ts';
 

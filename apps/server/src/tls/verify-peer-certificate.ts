@@ -1,9 +1,7 @@
 import type { X509Certificate } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { listsHost } from '@quorate/certificates';
-import { normalizeSerial, type RevokedSerials } from '@quorate/certificates/internal';
-import { isUnanswered } from '@quorate/discovery/internal';
-import { commonNameOf } from '@quorate/grpc-server';
+import { isUnanswered, listsHost, normalizeSerial, type RevokedSerials } from '@quorate/go-net';
+import { commonNameOf } from '@quorate/grpc-server/listening';
 
 /** How long the lookups of a certificate's names wait for the reverse lookup, which may spare them, in milliseconds. */
 const reverseLeadMs = 100;

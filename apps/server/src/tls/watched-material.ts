@@ -1,7 +1,7 @@
 import type { Stats } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { tlsFiles } from '@quorate/node-ports/internal/blocking';
+import { tlsFiles } from '@quorate/node-ports/blocking';
 import { hostTimerMsMax, type Logger } from '@quorate/ports';
 import { inTurn, noteDevice } from './file-system-turns.ts';
 import { needsRenewal } from './self-signed.ts';

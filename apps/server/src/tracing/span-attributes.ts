@@ -6,9 +6,9 @@ import type {
   RangeRequest,
   RequestOp,
   TxnRequest,
-  WatcherOptions,
   WatchRequest,
 } from '@quorate/protocol';
+import type { WatcherOptions } from '@quorate/protocol/conventions';
 import type { SpanAttributes } from '@quorate/tracing';
 
 /** The attributes of etcd's spans, by the names of the spans. */

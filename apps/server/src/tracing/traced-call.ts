@@ -1,8 +1,8 @@
-import { StatusCode, statusCodeNames, type WatcherOptions } from '@quorate/grpc-server';
+import { StatusCode, statusCodeNames } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
 import type { Clock } from '@quorate/ports';
 import type { WatchRequest } from '@quorate/protocol';
-import type { MethodRow } from '@quorate/protocol/internal';
+import type { MethodRow, WatcherOptions } from '@quorate/protocol/conventions';
 import type { TraceSpan } from '@quorate/tracing';
 import { attributesOf, watchAttributes } from './span-attributes.ts';
 import { logAppend, type WriteSteps } from './write-steps.ts';

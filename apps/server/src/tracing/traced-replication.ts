@@ -1,6 +1,8 @@
-import type { MemberMeasures, PeerHandler, PeerTransport, RaftLogWriter } from '@quorate/member';
+import type { MemberMeasures, PeerTransport, RaftLogWriter } from '@quorate/member';
 import type { Clock } from '@quorate/ports';
-import { type Entry, hexId, MessageType, type RaftMessage } from '@quorate/protocol';
+import { type Entry, MessageType, type RaftMessage } from '@quorate/protocol';
+import type { PeerHandler } from '@quorate/protocol/conventions';
+import { hexId } from '@quorate/protocol/conventions';
 import { logAppend, type Step, type WriteSteps } from './write-steps.ts';
 
 /** Maximum number of unanswered appends to remember per peer; raft has no more in flight. */

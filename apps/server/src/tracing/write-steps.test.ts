@@ -1,4 +1,4 @@
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import type { TraceSpan } from '@quorate/tracing';
 import { expect, it } from 'vitest';
 import { logAppend, WriteSteps } from './write-steps.ts';

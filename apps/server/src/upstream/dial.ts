@@ -1,10 +1,10 @@
 import { connect as connectPlain } from 'node:net';
-import { authoritiesIn, connectTls, type TlsConnectOptions } from '@quorate/certificates';
 import { type EndpointAddress, placeOf } from '@quorate/client-core';
-import { keepAlive } from '@quorate/grpc-server';
-import { handshake } from '@quorate/grpc-server/internal';
+import { authoritiesIn, connectTls, type TlsConnectOptions } from '@quorate/go-net';
+import { serverNameOf } from '@quorate/go-text';
+import { handshake } from '@quorate/grpc-server/client';
+import { keepAlive } from '@quorate/grpc-server/listening';
 import type { ClientHandler, Http2ClientConnection } from '@quorate/http2';
-import { serverNameOf } from '@quorate/ports/internal';
 
 /** Time limit for connecting to an endpoint, including the TLS handshake, in milliseconds. */
 const dialMsMax = 5_000;

@@ -1,5 +1,5 @@
 import type { EndpointAddress, TimerClock } from '@quorate/client-core';
-import { callHeaders, UpstreamCall } from '@quorate/grpc-server/internal';
+import { callHeaders, UpstreamCall } from '@quorate/grpc-server/client';
 import type { Http2ClientConnection } from '@quorate/http2';
 import { services } from '@quorate/protocol';
 

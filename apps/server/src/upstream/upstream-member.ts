@@ -1,4 +1,3 @@
-import type { TlsConnectOptions } from '@quorate/certificates';
 import {
   backoffMs,
   type EndpointAddress,
@@ -10,6 +9,7 @@ import {
   repeat,
   type Timer,
 } from '@quorate/client-core';
+import type { TlsConnectOptions } from '@quorate/go-net';
 import type { Http2ClientConnection } from '@quorate/http2';
 import type { Logger } from '@quorate/ports';
 import { dial } from './dial.ts';

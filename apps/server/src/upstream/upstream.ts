@@ -9,17 +9,18 @@ import {
   type Runtime,
   type TimerClock,
 } from '@quorate/client-core';
-import { type Call, type EncodedMessage, isRpcError, RpcError, StatusCode } from '@quorate/grpc-server';
+import { type Call, isRpcError, RpcError, StatusCode } from '@quorate/grpc-server';
+import type { EncodedMessage } from '@quorate/grpc-server/client';
 import {
   type AnswerHandler,
   callHeaders,
   type MessageLimits,
   NoAnswerError,
   UpstreamCall,
-} from '@quorate/grpc-server/internal';
+} from '@quorate/grpc-server/client';
 import type { HeaderField, Http2ClientConnection } from '@quorate/http2';
 import { type MethodDescriptor, RangeRequest, services } from '@quorate/protocol';
-import { methodRows } from '@quorate/protocol/internal';
+import { methodRows } from '@quorate/protocol/conventions';
 import { type ConnectionSettings, UpstreamMember } from './upstream-member.ts';
 
 /** How long a call waits for a connection by default, in milliseconds: long enough for a member to restart. */

@@ -1,8 +1,8 @@
 import type { Member } from '@quorate/member';
-import type { CountedUsage, UsageQuery } from '@quorate/mvcc-store';
+import type { CountedUsage, UsageQuery } from '@quorate/mvcc-store/structures';
 import type { Clock, Timer } from '@quorate/ports';
 import type { KeyUsage, PrefixQuotaUsage } from '@quorate/protocol';
-import type { Account } from '@quorate/sharing';
+import type { Account } from '@quorate/scheduler';
 
 /** How often the revision is noted, and for how long the notes are kept. Growth is measured from the oldest. */
 const markIntervalMs = 5_000;

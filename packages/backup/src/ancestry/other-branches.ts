@@ -1,7 +1,7 @@
 // After a clone, two clusters may have written to one timeline. Only the content of their segments tells.
 
 import { createHash } from 'node:crypto';
-import { mainOf } from '@quorate/protocol';
+import { mainOf } from '@quorate/protocol/conventions';
 import { BackupError, DamagedObjectError, ignoreUnlessMissing } from '../backup-error.ts';
 import type { Catalog, Segment } from '../catalog/catalog.ts';
 import type { Timeline } from '../catalog/names.ts';

@@ -1,4 +1,4 @@
-import { mainOf } from '@quorate/protocol';
+import { mainOf } from '@quorate/protocol/conventions';
 import { DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, newestKnown, type Segment } from '../catalog/catalog.ts';
 import { isFormat1, type Timeline } from '../catalog/names.ts';

@@ -1,4 +1,4 @@
-import { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { encodeObject } from '../object/encoding.ts';
 import { EntryBlocks, entryKind } from '../object/entry.ts';

@@ -1,5 +1,5 @@
 import type { WriteTransaction } from '@quorate/bbolt';
-import { keyText } from '@quorate/mvcc-store/internal';
+import { keyText } from '@quorate/mvcc-store/structures';
 import { type BackupEntry, entryKind } from '../object/entry.ts';
 
 /**

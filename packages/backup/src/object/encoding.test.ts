@@ -1,4 +1,4 @@
-import { SeededRandom } from '@quorate/simulated-ports';
+import { SeededRandom } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { decodeObject, encodeObject, type ObjectFormat } from './encoding.ts';
 import { EncryptionKey } from './encryption-key.ts';

@@ -1,5 +1,5 @@
 import { createCipheriv, createDecipheriv, hkdfSync } from 'node:crypto';
-import { decodeText } from '@quorate/protocol/internal';
+import { decodeText } from '@quorate/go-text';
 import { BackupError } from '../backup-error.ts';
 
 const keyBytes = 32;

@@ -1,5 +1,5 @@
 import { KeyValue, RangeRequest } from '@quorate/protocol';
-import { keyAfter as nextKey } from '@quorate/protocol/internal';
+import { keyAfter as nextKey } from '@quorate/protocol/conventions';
 import type { OpenMoment } from '../restore/open-moment.ts';
 import type { KeyRange } from './running-cluster.ts';
 

@@ -8,7 +8,7 @@ import {
   type WriteOptions,
   type WriteReport,
   writeKeys,
-} from '@quorate/protocol/internal/writing';
+} from '@quorate/protocol/writing';
 import { independentBatches } from './independent-batches.ts';
 import type { KeyChange } from './key-changes.ts';
 import { missingOwners } from './missing-owners.ts';

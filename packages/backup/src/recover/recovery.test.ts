@@ -1,4 +1,4 @@
-import { encodeTxnResponse } from '@quorate/mvcc-store';
+import { encodeTxnResponse } from '@quorate/mvcc-store/responses';
 import { KeyValue, PutRequest, RangeRequest, RecoveryAction, type TxnRequest, TxnResponse } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { SmallCluster } from '../testdata/small-cluster.ts';

@@ -1,6 +1,7 @@
 import { Database } from '@quorate/bbolt';
-import { KeyValue, mainOf, revisionKey } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
+import { KeyValue } from '@quorate/protocol';
+import { mainOf, revisionKey } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import { baseRecords } from './base-records.ts';
 import { BatchedWrites } from './batched-writes.ts';

@@ -1,5 +1,5 @@
 import type { Database } from '@quorate/bbolt';
-import { keyOf } from '@quorate/mvcc-store/internal';
+import { keyOf } from '@quorate/mvcc-store/structures';
 import { knob } from '@quorate/ports';
 
 /**

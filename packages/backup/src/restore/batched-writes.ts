@@ -1,6 +1,6 @@
 import type { Database, WriteBucket, WriteTransaction } from '@quorate/bbolt';
 import { assert, knob } from '@quorate/ports';
-import type { Pace } from '@quorate/sharing';
+import type { Pace } from '@quorate/scheduler';
 
 /** Records are added in order, so that their pages can be filled. The number is etcd's. */
 const fillPercent = 0.9;

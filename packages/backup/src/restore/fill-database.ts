@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { DiskFile } from '@quorate/ports';
-import { trailerBytes } from '@quorate/snapshot';
+import { trailerBytes } from '@quorate/snapshot/files';
 import { DamagedObjectError } from '../backup-error.ts';
 import type { BaseBackup } from '../catalog/listed-bases.ts';
 import { decodeObject } from '../object/encoding.ts';

@@ -1,7 +1,7 @@
 import { Database } from '@quorate/bbolt';
 import { Backend, Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import type { Doubts } from './found-point.ts';
 import { type ReadingOptions, type RestoreBackupOptions, restorePoint } from './restore-backup.ts';
 

@@ -1,4 +1,4 @@
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { keysOf } from '../recover/key-changes.ts';
 import type { BackupTarget } from '../target/backup-target.ts';

@@ -1,5 +1,5 @@
 import { type Clock, type Disk, pause, type Timer } from '@quorate/ports';
-import { Account, type Sharing } from '@quorate/sharing';
+import { Account, type Sharing } from '@quorate/scheduler';
 import { findOwnTimeline } from '../ancestry/own-timeline.ts';
 import { BackupError } from '../backup-error.ts';
 import { readCatalogs } from '../catalog/catalog.ts';

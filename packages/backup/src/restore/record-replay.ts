@@ -1,6 +1,6 @@
 import type { WriteBucket } from '@quorate/bbolt';
-import { keyOf } from '@quorate/mvcc-store/internal';
-import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol';
+import { keyOf } from '@quorate/mvcc-store/structures';
+import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol/conventions';
 import { BackupError } from '../backup-error.ts';
 import type { RecordBatch } from './base-records.ts';
 import type { BatchedWrites } from './batched-writes.ts';

@@ -1,8 +1,14 @@
 import type { Database, WriteTransaction } from '@quorate/bbolt';
-import { keyText } from '@quorate/mvcc-store/internal';
-import { KeyValue, LeaseRecord, mainOf, revisionKey } from '@quorate/protocol';
-import { finishedCompactionKey, readCompactMarks, scheduledCompactionKey } from '@quorate/protocol/internal';
-import type { Pace } from '@quorate/sharing';
+import { keyText } from '@quorate/mvcc-store/structures';
+import { KeyValue, LeaseRecord } from '@quorate/protocol';
+import {
+  finishedCompactionKey,
+  mainOf,
+  readCompactMarks,
+  revisionKey,
+  scheduledCompactionKey,
+} from '@quorate/protocol/conventions';
+import type { Pace } from '@quorate/scheduler';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { isFormat1 } from '../catalog/names.ts';
 import { isBefore, laterOf, type Position } from '../catalog/position.ts';

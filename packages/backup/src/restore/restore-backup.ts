@@ -1,9 +1,10 @@
 import type { Database } from '@quorate/bbolt';
 import { type Clock, type DiskFile, parentOf } from '@quorate/ports';
 import { AlarmMember, type AlarmType } from '@quorate/protocol';
-import { type Sharing, Turns } from '@quorate/sharing';
-import { type NewMemberOptions, type RestoredMember, restoreMember, writeDurably } from '@quorate/snapshot';
-import { commonRaise } from '@quorate/snapshot/internal';
+import { type Sharing, Turns } from '@quorate/scheduler';
+import { type NewMemberOptions, type RestoredMember, restoreMember } from '@quorate/snapshot';
+import { commonRaise } from '@quorate/snapshot/cluster';
+import { writeDurably } from '@quorate/snapshot/files';
 import { readEnd } from '../ancestry/own-timeline.ts';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { type Catalog, newestKnown, readCatalogsWith } from '../catalog/catalog.ts';

@@ -1,4 +1,4 @@
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from '../catalog/catalog.ts';
 import { suspectNoteName } from '../catalog/names.ts';

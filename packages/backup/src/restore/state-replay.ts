@@ -1,4 +1,4 @@
-import { keyBytes, keyText } from '@quorate/mvcc-store/internal';
+import { keyBytes, keyText } from '@quorate/mvcc-store/structures';
 import { isBefore, laterOf, type Position } from '../catalog/position.ts';
 import { type BackupEntry, entryKind, readNumber } from '../object/entry.ts';
 import type { BatchedWrites } from './batched-writes.ts';

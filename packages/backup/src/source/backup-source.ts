@@ -10,7 +10,7 @@ export interface BackupSource {
   readonly revision: number;
   /** The step of the newest position. A source without one is polled for its leases. */
   readonly step?: number;
-  /** @internal The last step on its disk. After a crash, `step` may be behind that at first. */
+  /** The last step on its disk. After a crash, `step` may be behind that at first. */
   readonly syncedStep?: number;
   /** For a source that has users and roles only in its base backups: their revision, as of the last view. */
   readonly authRevision?: number;

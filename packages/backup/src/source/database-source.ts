@@ -2,9 +2,8 @@ import { createHash } from 'node:crypto';
 import zlib from 'node:zlib';
 import { Backend, type Store } from '@quorate/mvcc-store';
 import type { Clock } from '@quorate/ports';
-import { mainOf } from '@quorate/protocol';
-import { scheduledCompactionKey } from '@quorate/protocol/internal';
-import { limits } from '@quorate/sharing';
+import { mainOf, scheduledCompactionKey } from '@quorate/protocol/conventions';
+import { limits } from '@quorate/scheduler';
 import { BackupError } from '../backup-error.ts';
 import type { Position } from '../catalog/position.ts';
 import type { EntryBlocks } from '../object/entry.ts';
@@ -27,7 +26,7 @@ const stampEntriesMax = 32;
 export interface AppliedLog {
   /** The index of the last entry that was applied to the store. */
   readonly appliedIndex: number;
-  /** @internal The index of the last entry that is on disk. */
+  /** The index of the last entry that is on disk. */
   readonly syncedIndex?: number;
   /** Identifies the data that the cluster was restored from; undefined if it began empty, or that is not known. */
   readonly origin?: string | undefined;
@@ -93,7 +92,6 @@ export class DatabaseSource implements BackupSource {
     return this.#log?.appliedIndex ?? this.#countedStep;
   }
 
-  /** @internal */
   get syncedStep(): number {
     return this.#log?.syncedIndex ?? 0;
   }

@@ -1,8 +1,7 @@
 import type { ReadTransaction } from '@quorate/bbolt';
 import type { Store } from '@quorate/mvcc-store';
-import { mainOf, revisionKey } from '@quorate/protocol';
-import { readCompactMarks } from '@quorate/protocol/internal';
-import type { Pace, Slices } from '@quorate/sharing';
+import { mainOf, readCompactMarks, revisionKey } from '@quorate/protocol/conventions';
+import type { Pace, Slices } from '@quorate/scheduler';
 import type { Position } from '../catalog/position.ts';
 import { type EntryBlocks, entryKind } from '../object/entry.ts';
 import type { SourceView } from './backup-source.ts';

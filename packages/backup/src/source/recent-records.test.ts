@@ -1,4 +1,4 @@
-import { revisionKey } from '@quorate/protocol';
+import { revisionKey } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import { readEntries } from '../object/entry.ts';
 import { RecentRecords } from './recent-records.ts';

@@ -1,4 +1,4 @@
-import { mainOf } from '@quorate/protocol';
+import { mainOf } from '@quorate/protocol/conventions';
 import { EntryBlocks, entryKind, readEntries, segmentBytesMax } from '../object/entry.ts';
 
 /** Records of consecutive revisions, ready for a segment. */

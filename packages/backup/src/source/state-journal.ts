@@ -1,5 +1,5 @@
 import type { ReadTransaction } from '@quorate/bbolt';
-import type { Slices } from '@quorate/sharing';
+import type { Slices } from '@quorate/scheduler';
 import { comparePositions, endOfRevision, isBefore, laterOf, type Position } from '../catalog/position.ts';
 import { addPosition, type EntryBlocks, entryKind } from '../object/entry.ts';
 import type { Compaction } from '../object/segment.ts';

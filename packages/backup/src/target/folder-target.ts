@@ -1,6 +1,6 @@
 import { type Disk, DiskError, makeDurableDirectory, parentOf } from '@quorate/ports';
-import { Gate } from '@quorate/sharing';
-import { readFile, writeDurably } from '@quorate/snapshot';
+import { Gate } from '@quorate/scheduler';
+import { readFile, writeDurably } from '@quorate/snapshot/files';
 import { BackupError } from '../backup-error.ts';
 import type { BackupTarget, StoredObject } from './backup-target.ts';
 

@@ -1,9 +1,9 @@
 import type { Cursor, Database, ReadTransaction } from '@quorate/bbolt';
 import type { Store } from '@quorate/mvcc-store';
-import { keyOf, keyText } from '@quorate/mvcc-store/internal';
-import { KeyValue, mainOf, revisionKey } from '@quorate/protocol';
-import { readCompactMarks } from '@quorate/protocol/internal';
-import type { Pace } from '@quorate/sharing';
+import { keyOf, keyText } from '@quorate/mvcc-store/structures';
+import { KeyValue } from '@quorate/protocol';
+import { mainOf, readCompactMarks, revisionKey } from '@quorate/protocol/conventions';
+import type { Pace } from '@quorate/scheduler';
 import { BackupError } from '../backup-error.ts';
 
 /** Records compared with one view of the running store. While it is open, the database cannot use free space again. */

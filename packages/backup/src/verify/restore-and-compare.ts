@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { Database } from '@quorate/bbolt';
 import type { Store } from '@quorate/mvcc-store';
-import { keyText } from '@quorate/mvcc-store/internal';
+import { keyText } from '@quorate/mvcc-store/structures';
 import { type Logger, pause } from '@quorate/ports';
-import type { Slices } from '@quorate/sharing';
+import type { Slices } from '@quorate/scheduler';
 import { verifyOneBranch } from '../ancestry/other-branches.ts';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';

@@ -1,5 +1,5 @@
 import { parentOf } from '@quorate/ports';
-import { Gate } from '@quorate/sharing';
+import { Gate } from '@quorate/scheduler';
 import { type Catalog, isSuspect, newestKnown, segmentCountOf, sizeOf } from '../catalog/catalog.ts';
 import type { BaseBackup } from '../catalog/listed-bases.ts';
 import { isFormat1, notesPrefix, requestPrefix, type Timeline, writerOfBase } from '../catalog/names.ts';

@@ -1,6 +1,6 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { Clock, Logger } from '@quorate/ports';
-import { exponentialBackoffMs } from '@quorate/protocol/internal';
+import { exponentialBackoffMs } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
 
 export interface JobOptions {

@@ -1,5 +1,5 @@
 import { DiskError, parentOf } from '@quorate/ports';
-import { readFile, writeDurably } from '@quorate/snapshot';
+import { readFile, writeDurably } from '@quorate/snapshot/files';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import type { WriterContext } from './writer-context.ts';

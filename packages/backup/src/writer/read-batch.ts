@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { mainOf } from '@quorate/protocol';
+import { mainOf } from '@quorate/protocol/conventions';
 import type { Lineage } from '../ancestry/rivals.ts';
 import type { SegmentFacts } from '../catalog/names.ts';
 import { isBefore, type Position } from '../catalog/position.ts';

@@ -1,4 +1,4 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { isSucceeded, rivalsOf } from '../ancestry/rivals.ts';
 import { byCluster, type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { shortIdOf } from '../catalog/names.ts';

@@ -1,4 +1,4 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { findOwnTimeline } from '../ancestry/own-timeline.ts';
 import { newestKnown, readOutlines, segmentCountOf } from '../catalog/catalog.ts';
 import { headName, isFormat1 } from '../catalog/names.ts';

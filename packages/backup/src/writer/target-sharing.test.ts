@@ -1,4 +1,4 @@
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { FaultyTarget } from '../testdata/faulty-target.ts';
 import { LoggedCluster, offeredIn } from '../testdata/logged-cluster.ts';

@@ -1,4 +1,4 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { unsharedWith } from '../catalog/catalog.ts';
 import { headName, probePrefix, unsharedNoteName } from '../catalog/names.ts';
 import type { WriterContext } from './writer-context.ts';

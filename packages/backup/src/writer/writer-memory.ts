@@ -1,5 +1,5 @@
 import { type Disk, type Logger, parentOf } from '@quorate/ports';
-import { readFile, writeDurably } from '@quorate/snapshot';
+import { readFile, writeDurably } from '@quorate/snapshot/files';
 import type { Lineage } from '../ancestry/rivals.ts';
 import type { LogStamp, Milestones } from '../object/segment.ts';
 import { restoredFromFile } from '../restore/restore-backup.ts';

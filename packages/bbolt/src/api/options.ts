@@ -1,5 +1,5 @@
 import type { Clock, Disk, Failpoints, Histogram } from '@quorate/ports';
-import type { Turns } from '@quorate/sharing';
+import type { Turns } from '@quorate/scheduler';
 import type { DatabaseError } from '../database-error.ts';
 import type { Leaf } from './transaction.ts';
 

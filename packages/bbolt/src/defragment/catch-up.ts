@@ -1,4 +1,4 @@
-import type { Pace } from '@quorate/sharing';
+import type { Pace } from '@quorate/scheduler';
 import type { Page } from '../pages/page.ts';
 import { PageBitmap } from '../pages/page-bitmap.ts';
 import type { Reader } from '../transaction/reader.ts';

@@ -1,5 +1,5 @@
 import type { Clock, Disk } from '@quorate/ports';
-import { Turns } from '@quorate/sharing';
+import { Turns } from '@quorate/scheduler';
 import type { DefragmentResult } from '../api/options.ts';
 import { directoryOf } from '../storage/create-file.ts';
 import { openStore } from '../storage/open-store.ts';

@@ -1,5 +1,5 @@
 import { turnKnobs } from '@quorate/ports';
-import { SeededRandom } from '@quorate/simulated-ports';
+import { SeededRandom } from '@quorate/ports/simulated';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Database } from '../database.ts';
 import { HastyClock } from '../testdata/hasty-clock.ts';

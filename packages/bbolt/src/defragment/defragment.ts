@@ -1,5 +1,5 @@
 import { type Disk, DiskError, type Failpoints, knob } from '@quorate/ports';
-import { type Pace, Turns } from '@quorate/sharing';
+import { type Pace, Turns } from '@quorate/scheduler';
 import type { DefragmentOptions, DefragmentResult } from '../api/options.ts';
 import { DatabaseError } from '../database-error.ts';
 import { directoryOf } from '../storage/create-file.ts';

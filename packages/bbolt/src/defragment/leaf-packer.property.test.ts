@@ -1,4 +1,4 @@
-import { largeValueSizes, SeededRandom } from '@quorate/simulated-ports';
+import { largeValueSizes, SeededRandom } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { Database } from '../database.ts';
 import { hashOf } from '../testdata/hash-of.ts';

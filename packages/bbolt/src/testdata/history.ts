@@ -1,4 +1,4 @@
-import { largeValueSizes, type SeededRandom } from '@quorate/simulated-ports';
+import { largeValueSizes, type SeededRandom } from '@quorate/ports/simulated';
 import type { WriteBucket } from '../api/bucket.ts';
 import type { WriteTransaction } from '../api/transaction.ts';
 import { ModelBucket, toKey } from './model.ts';

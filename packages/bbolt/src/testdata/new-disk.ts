@@ -1,4 +1,4 @@
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 
 /** A disk that has the directory `d`. */
 export function newDisk(): SimulatedDisk {

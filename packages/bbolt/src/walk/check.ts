@@ -1,4 +1,4 @@
-import { Turns } from '@quorate/sharing';
+import { Turns } from '@quorate/scheduler';
 import type { CheckOptions } from '../api/options.ts';
 import type { PageBitmap } from '../pages/page-bitmap.ts';
 import type { Reader } from '../transaction/reader.ts';

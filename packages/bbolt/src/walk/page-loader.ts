@@ -1,4 +1,4 @@
-import { Gate } from '@quorate/sharing';
+import { Gate } from '@quorate/scheduler';
 import { Page, type PageReference } from '../pages/page.ts';
 import type { PageCache } from '../pages/page-cache.ts';
 import type { Reader } from '../transaction/reader.ts';

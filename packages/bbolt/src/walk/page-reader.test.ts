@@ -1,4 +1,4 @@
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { Database } from '../database.ts';
 

@@ -1,4 +1,4 @@
-import type { Pace } from '@quorate/sharing';
+import type { Pace } from '@quorate/scheduler';
 import type { DatabaseError } from '../database-error.ts';
 import { decodeBucketHeader } from '../format/bucket-header.ts';
 import { bucketNameText } from '../format/keys.ts';

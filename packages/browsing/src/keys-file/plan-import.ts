@@ -5,7 +5,7 @@ import {
   leaseToAttach,
   livingLeases,
   readKeys,
-} from '@quorate/protocol/internal/writing';
+} from '@quorate/protocol/writing';
 
 /** A key to import, copy or restore. */
 export interface WantedKey {

@@ -1,4 +1,4 @@
-import { decodeText } from '@quorate/protocol/internal';
+import { decodeText } from '@quorate/go-text';
 import { fromBase64 } from '../base64.ts';
 import { csvEntries, csvHeader } from './csv.ts';
 import { documentEntries } from './document-entries.ts';

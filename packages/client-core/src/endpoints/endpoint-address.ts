@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { portMax, readUrl, withValidBrackets } from '@quorate/ports/internal';
+import { portMax, readUrl, withValidBrackets } from '@quorate/go-text';
 
 /** A parsed endpoint. */
 export interface EndpointAddress {

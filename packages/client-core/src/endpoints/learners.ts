@@ -1,5 +1,5 @@
 import type { Member } from '@quorate/protocol';
-import { methodRows, rowFor } from '@quorate/protocol/internal';
+import { methodRows, rowFor } from '@quorate/protocol/conventions';
 
 /** Whether every learner serves a request, also one that runs etcd. */
 export function isServedByLearners(path: string, isSerializable: boolean): boolean {

@@ -1,4 +1,4 @@
-import { exponentialBackoffMs } from '@quorate/protocol/internal';
+import { exponentialBackoffMs } from '@quorate/ports';
 
 /** How long a member is avoided after its first failure. The time doubles with each further failure. */
 const suspicionMsMin = 100;

@@ -1,4 +1,4 @@
-import { exponentialBackoffMs } from '@quorate/protocol/internal';
+import { exponentialBackoffMs } from '@quorate/ports';
 import { hostRuntime, type RandomSource } from './runtime.ts';
 
 /** The first pause, the same as in the Go client. */

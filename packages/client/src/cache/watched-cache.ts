@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import { Changes } from '@quorate/client-core';
+import { unlessAborted } from '@quorate/ports';
 import type { KeyValue } from '@quorate/protocol';
-import { unlessAborted } from '@quorate/protocol/internal';
 import { backOff, type ClientRuntime, isOutage } from '../connection/until-answered.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError } from '../errors/local-errors.ts';

@@ -1,4 +1,4 @@
-import type { OptionNames } from '@quorate/protocol/internal';
+import type { OptionNames } from '@quorate/go-text';
 
 /** Options that every call accepts. */
 export interface CallOptions {

@@ -1,5 +1,5 @@
 import { delayMsMax, type EndpointAddress, repeat, type Timer, urlsOfVoters } from '@quorate/client-core';
-import { serverNameOf } from '@quorate/ports/internal';
+import { serverNameOf } from '@quorate/go-text';
 import { services } from '@quorate/protocol';
 import { notice } from './call-events.ts';
 import { checkOptions } from './check-options.ts';

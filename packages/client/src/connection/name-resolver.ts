@@ -1,6 +1,6 @@
 import { promises as dns } from 'node:dns';
 import { type ChannelOptions, experimental } from '@grpc/grpc-js';
-import { addressesOf } from '@quorate/discovery/internal';
+import { addressesOf } from '@quorate/go-net';
 
 const scheme = 'quorate-dns';
 

@@ -1,4 +1,4 @@
-import { proxyUrlFor } from '@quorate/certificates/internal/proxy';
+import { proxyUrlFor } from '@quorate/go-net';
 
 /** An HTTP proxy, to be asked for a tunnel with `CONNECT`. */
 export interface HttpProxy {

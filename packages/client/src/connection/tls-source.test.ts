@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Channel, connectivityState } from '@grpc/grpc-js';
-import { createCertificate, type Issuer } from '@quorate/certificates';
+import { createCertificate, type Issuer } from '@quorate/go-net';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { TlsOptions } from './client-options.ts';
 import { parseEndpoint } from './endpoint-address.ts';

@@ -11,8 +11,8 @@ import {
   TokenSource,
   wantsToken,
 } from '@quorate/client-core';
+import { unlessAborted } from '@quorate/ports';
 import type { MethodDescriptor } from '@quorate/protocol';
-import { unlessAborted } from '@quorate/protocol/internal';
 import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { abortedError, closedError, timeoutError, unreachableError } from '../errors/local-errors.ts';
 import { refuseUnknown } from '../known-options.ts';

@@ -1,6 +1,6 @@
 import { isTransient } from '@quorate/client-core';
 import { type KeyValue, type RangeRequest, type RangeResponse, SortOrder, SortTarget } from '@quorate/protocol';
-import { keyAfter } from '@quorate/protocol/internal';
+import { keyAfter } from '@quorate/protocol/conventions';
 import { callOptionsIn } from '../connection/call-options.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
 import { invalidArgument } from '../errors/local-errors.ts';

@@ -1,6 +1,6 @@
 import { LeasedKeys, onlyReads, type TimerClock } from '@quorate/client-core';
+import { unlessAborted } from '@quorate/ports';
 import { RangeResponse } from '@quorate/protocol';
-import { unlessAborted } from '@quorate/protocol/internal';
 import type { CallOptions } from '../connection/call-options.ts';
 import { withinTimeLimit } from '../connection/time-limit.ts';
 import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';

@@ -1,6 +1,6 @@
 import { isTransient } from '@quorate/client-core';
 import { type MethodDescriptor, RangeRequest, type StatusResponse, services } from '@quorate/protocol';
-import { databaseDamagedPrefix } from '@quorate/protocol/internal';
+import { databaseDamagedPrefix } from '@quorate/protocol/conventions';
 import type { CallOptions } from '../connection/call-options.ts';
 import type { Transport } from '../connection/transport.ts';
 import { type EtcdError, isEtcdError } from '../errors/etcd-error.ts';

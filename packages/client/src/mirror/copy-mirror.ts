@@ -1,5 +1,5 @@
-import { startsWith } from '@quorate/protocol/internal';
-import { batchesOf, type Change, Overwriter, type RepeatingStore, txnOpsMax } from '@quorate/protocol/internal/writing';
+import { startsWith } from '@quorate/protocol/conventions';
+import { batchesOf, type Change, Overwriter, type RepeatingStore, txnOpsMax } from '@quorate/protocol/writing';
 import type { CallOptions } from '../connection/call-options.ts';
 import { isOutage } from '../connection/until-answered.ts';
 import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';

@@ -1,5 +1,5 @@
 import { pause, type RandomSource, type Runtime } from '@quorate/client-core';
-import { unlessAborted } from '@quorate/protocol/internal';
+import { unlessAborted } from '@quorate/ports';
 import { withinTimeLimit } from '../connection/time-limit.ts';
 import { EtcdError, isEtcdError } from '../errors/etcd-error.ts';
 import { choose } from '../errors/local-errors.ts';

@@ -1,5 +1,4 @@
-import { explainGoDuration, formatGoDuration, parseGoDuration } from '@quorate/go-duration';
-import { parseBoolean } from '@quorate/node-ports';
+import { explainGoDuration, formatGoDuration, parseBoolean, parseGoDuration } from '@quorate/go-text';
 import { parseInteger } from '../text/parse-integer.ts';
 import type { FlagKind, FlagValue } from './flag-spec.ts';
 

@@ -1,4 +1,4 @@
-import { type ParsedWords, parseArguments } from '@quorate/node-ports';
+import { type ParsedWords, parseArguments } from '@quorate/go-text';
 import { boolFlag, type FlagSpec, type FlagValue } from './flag-spec.ts';
 import { parseFlagValue } from './flag-value.ts';
 import { Flags } from './flags.ts';

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { losslessText } from '@quorate/ports/internal';
+import { losslessText } from '@quorate/go-text';
 
 /**
  * The ids of the living processes of a job: those that are known to belong to it, those in our session that have

@@ -1,11 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { accessSync, constants, statSync } from 'node:fs';
-import { endsWithTerminal } from '@quorate/node-ports';
+import { goQuote, losslessBytes } from '@quorate/go-text';
+import { endsWithTerminal } from '@quorate/node-ports/process';
 import { CtlError, exitCode } from '../ctl-error.ts';
 import type { CtlIo } from '../ctl-io.ts';
-import { goQuote } from '../text/go-quote.ts';
-import { losslessBytes } from '../text/lossless-bytes.ts';
 import { systemReason } from '../text/system-reason.ts';
 
 /** Go's names of the signals that usually end a program. */

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { shellWord } from '@quorate/ports/internal';
+import { shellWord } from '@quorate/go-text';
 import type { FlagSpec, FlagValue } from '../arguments/flag-spec.ts';
 import { formatFlagValue } from '../arguments/flag-value.ts';
 import { setFlagsFromEnvironment } from '../arguments/flags-from-environment.ts';

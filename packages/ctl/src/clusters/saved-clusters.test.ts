@@ -8,8 +8,7 @@ import { connectionSettings } from '../connection/connection-settings.ts';
 import { runCtl } from '../run-ctl.ts';
 import { quoratectl } from '../tools/quoratectl.ts';
 
-const unused = () => Promise.reject(new Error('not called here'));
-const tool = quoratectl({ defrag: unused, hashKv: unused, migrate: unused });
+const tool = quoratectl();
 
 /** The tool with another command, which prints how it would connect. */
 const asking: Tool = {

@@ -1,8 +1,8 @@
-import { compareBytes, isOpenEnd } from '@quorate/browsing';
 import { type KeyRange, prefix } from '@quorate/client/raw';
-import { visibleText } from '@quorate/ports/internal';
+import { visibleText } from '@quorate/go-text';
 import { RangeRequest, services } from '@quorate/protocol';
-import { keyAfter } from '@quorate/protocol/internal';
+import { keyAfter } from '@quorate/protocol/conventions';
+import { compareBytes, isOpenEnd } from '@quorate/protocol/key-order';
 import type { CommandContext } from '../command-spec.ts';
 import type { Cluster } from '../connection/cluster.ts';
 import { readAllowed } from '../connection/read-allowed.ts';

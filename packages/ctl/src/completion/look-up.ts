@@ -2,11 +2,11 @@ import { Readable } from 'node:stream';
 import {
   AuthRoleListRequest,
   AuthUserListRequest,
-  hexId,
   LeaseLeasesRequest,
   MemberListRequest,
   services,
 } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { InCluster } from '../arguments/flag-spec.ts';
 import type { CommandContext } from '../command-spec.ts';
 import { Cluster } from '../connection/cluster.ts';

@@ -1,9 +1,8 @@
 import { createPrivateKey, createPublicKey, type KeyObject, X509Certificate } from 'node:crypto';
-import { toPem } from '@quorate/certificates';
-import { bytesOf, type PemBlock, pemBlocks } from '@quorate/certificates/internal';
+import { bytesOf, type PemBlock, pemBlocks, toPem } from '@quorate/go-net';
 import { badArguments } from '../ctl-error.ts';
 
-export { tidyPem } from '@quorate/certificates/internal';
+export { tidyPem } from '@quorate/go-net';
 
 /**
  * Detects unusable certificates and keys before connecting. The error messages are those of Go's TLS library, because

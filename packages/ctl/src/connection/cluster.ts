@@ -7,7 +7,7 @@ import {
   currentEndpoint,
   readMessages,
 } from '@quorate/client/raw';
-import { shellCommand } from '@quorate/ports/internal';
+import { shellCommand } from '@quorate/go-text';
 import { MemberListRequest, type MethodDescriptor, services } from '@quorate/protocol';
 import { clusterNameFlag } from '../clusters/use-saved-cluster.ts';
 import type { CommandContext } from '../command-spec.ts';

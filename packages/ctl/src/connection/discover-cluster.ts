@@ -1,4 +1,4 @@
-import { DiscoveryError, discoverClientEndpoints, expectedServerName } from '@quorate/discovery';
+import { DiscoveryError, discoverClientEndpoints, expectedServerName } from '@quorate/go-net';
 import type { CommandContext } from '../command-spec.ts';
 import { CtlError, exitCode } from '../ctl-error.ts';
 

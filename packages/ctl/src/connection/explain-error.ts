@@ -1,5 +1,5 @@
 import { type EtcdError, isEtcdError } from '@quorate/client/raw';
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { statusCodeNames } from '@quorate/protocol';
 import type { CommandContext } from '../command-spec.ts';
 import { CtlError, exitCode } from '../ctl-error.ts';

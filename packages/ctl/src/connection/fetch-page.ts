@@ -1,9 +1,9 @@
 import { type IncomingMessage, request as requestPlain } from 'node:http';
 import { request as requestSecure } from 'node:https';
-import { authoritiesIn, TlsAgent } from '@quorate/certificates';
 import { parseEndpoint, type TlsOptions } from '@quorate/client/raw';
 import { placeOf } from '@quorate/client-core';
-import { serverNameOf } from '@quorate/ports/internal';
+import { authoritiesIn, TlsAgent } from '@quorate/go-net';
+import { serverNameOf } from '@quorate/go-text';
 
 /** Fetches a page such as `/metrics` from an endpoint. Rejects unless its status is 200. */
 export async function fetchPage(

@@ -1,6 +1,6 @@
 import type { EtcdClient, WatchBatch, WatchEvent, Watcher } from '@quorate/client';
 import type { KeyRange } from '@quorate/client/raw';
-import { parseVersion } from '@quorate/protocol';
+import { parseVersion } from '@quorate/protocol/conventions';
 import { CtlError, exitCode } from '../ctl-error.ts';
 
 /** How often to ask whether all changes have arrived. Servers look for past changes every 100 ms. */

@@ -7,9 +7,6 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { runCtl } from '../run-ctl.ts';
 import { loadTool, type ToolName } from '../tools/load-tool.ts';
 
-const notCalled = () => Promise.reject(new Error('only commands for a cluster are called'));
-const works = { defrag: async () => notCalled, hashKv: notCalled, migrate: notCalled };
-
 /** What the server does with one call after the other. */
 let answers: (Uint8Array | { readonly code: number; readonly text: string } | 'drop')[];
 let calls: string[];
@@ -70,7 +67,7 @@ async function runAs(tool: ToolName, ...words: string[]): Promise<{ code: number
     interrupted: new AbortController().signal,
   };
   const { port } = server.address() as AddressInfo;
-  const code = await runCtl(await loadTool(tool, works), ['--endpoints', `127.0.0.1:${port}`, ...words], io);
+  const code = await runCtl(await loadTool(tool), ['--endpoints', `127.0.0.1:${port}`, ...words], io);
   return { code, text };
 }
 

@@ -8,9 +8,9 @@ import {
   type TlsOptions,
 } from '@quorate/client/raw';
 import { type CallStatus, placeOf, setTimer } from '@quorate/client-core';
-import { callHeaders, handshake, NoAnswerError, UpstreamCall } from '@quorate/grpc-server/internal';
+import { serverNameOf } from '@quorate/go-text';
+import { callHeaders, handshake, NoAnswerError, UpstreamCall } from '@quorate/grpc-server/client';
 import type { Http2ClientConnection } from '@quorate/http2';
-import { serverNameOf } from '@quorate/ports/internal';
 import type { MethodDescriptor } from '@quorate/protocol';
 
 /** How long connecting may take, in milliseconds. After that, the client takes over, which tries again and again. */
@@ -157,7 +157,7 @@ async function tlsSocket(
   { ca, cert, key, serverName, insecureSkipVerify }: TlsOptions,
 ): Promise<Socket> {
   // Loaded only here, because Node's TLS takes as long as everything else together.
-  const { authoritiesIn, connectTls } = await import('@quorate/certificates');
+  const { authoritiesIn, connectTls } = await import('@quorate/go-net');
   return connectTls({
     ...placeOf(address),
     servername: serverNameOf(serverName ?? address.host),

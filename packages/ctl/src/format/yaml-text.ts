@@ -1,4 +1,4 @@
-import { checkedLongYaml } from '@quorate/kubernetes-objects/internal';
+import { checkedLongYaml } from '@quorate/kubernetes-objects/yaml';
 import { CtlError, exitCode } from '../ctl-error.ts';
 import type { GoJson } from './go-json.ts';
 

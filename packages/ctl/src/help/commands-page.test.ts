@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import type { FlagSpec } from '../arguments/flag-spec.ts';
 import { type CommandSpec, localFlags } from '../command-spec.ts';
-import { type ProgramWorks, quoratectl } from '../tools/quoratectl.ts';
+import { quoratectl } from '../tools/quoratectl.ts';
 import { byName, groupsOf, shownDefault, usageLine } from './help-text.ts';
 
 const renewal = 'To renew it, run in packages/ctl: vitest run commands-page -u';
@@ -28,9 +28,6 @@ const pages: Partial<Record<string, string>> = {
   top: '[Diagnosing](diagnosing.md#clients)',
   usage: '[Diagnosing](diagnosing.md#space)',
 };
-
-/** Stands for a program that provides every optional command. None of them is run. */
-const everyWork = new Proxy({}, { get: (_, name, self) => (name === 'version' ? undefined : self) }) as ProgramWorks;
 
 function escaped(text: string): string {
   return text.replaceAll(/(`[^`]*`)|[<*|[]/g, (found, code) => code ?? `\\${found}`);
@@ -77,7 +74,7 @@ function sections(command: CommandSpec, parents: readonly string[] = []): readon
 }
 
 it('the page of all commands says what --help says', async () => {
-  const { root } = quoratectl(everyWork);
+  const { root } = quoratectl();
   const groups = [...groupsOf(root)].map(([heading, commands]) => {
     const links = byName(commands).map(({ name }) => `[\`${name}\`](#${name})`);
     return `- ${heading}: ${links.join(', ')}`;

@@ -1,6 +1,7 @@
-import { type AnyMessageCodec, hexId, type KeyValue, type MessageCodec, type ResponseHeader } from '@quorate/protocol';
+import { goQuote } from '@quorate/go-text';
+import type { AnyMessageCodec, KeyValue, MessageCodec, ResponseHeader } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { messageJson } from '../format/message-json.ts';
-import { goQuote } from '../text/go-quote.ts';
 import { hexLease } from '../text/hex-bytes.ts';
 import type { Answer } from './print.ts';
 import type { TextWriter } from './text-writer.ts';

@@ -1,4 +1,4 @@
-import { visibleText } from '@quorate/ports/internal';
+import { visibleText } from '@quorate/go-text';
 import type { CommandContext } from '../command-spec.ts';
 import { CtlError, exitCode } from '../ctl-error.ts';
 import { type GoJson, goJsonParts, readable } from '../format/go-json.ts';

@@ -1,4 +1,4 @@
-import { visibleText } from '@quorate/ports/internal';
+import { visibleText } from '@quorate/go-text';
 import type { CtlOutput } from '../ctl-io.ts';
 import type { ReadObject } from '../format/object-reader.ts';
 import { hexBytes } from '../text/hex-bytes.ts';

@@ -1,5 +1,5 @@
 import { finished } from 'node:stream';
-import { losslessText } from '@quorate/ports/internal';
+import { losslessText } from '@quorate/go-text';
 import { CtlError, exitCode } from '../ctl-error.ts';
 import type { CtlIo } from '../ctl-io.ts';
 import { systemReason } from '../text/system-reason.ts';

@@ -1,8 +1,7 @@
-import { formatGoDuration, parseGoDuration } from '@quorate/go-duration';
+import { formatGoDuration, goQuote, parseGoDuration } from '@quorate/go-text';
 import { describe, expect, it } from 'vitest';
 import { goJson, goJsonParts, readable } from '../format/go-json.ts';
 import { drawTable } from '../format/table.ts';
-import { goQuote } from './go-quote.ts';
 import { humanBytes } from './humanize.ts';
 
 describe('texts as Go writes them', () => {

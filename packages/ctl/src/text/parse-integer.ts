@@ -1,4 +1,4 @@
-import { goQuote } from './go-quote.ts';
+import { goQuote } from '@quorate/go-text';
 
 /** The limits of Go's integer types. */
 const ranges = {

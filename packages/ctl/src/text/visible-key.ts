@@ -1,4 +1,4 @@
-import { visibleText } from '@quorate/ports/internal';
+import { visibleText } from '@quorate/go-text';
 
 /** Shows a key, or a sentence about one, in a single line. */
 export function visibleKey(key: string | Uint8Array): string {

@@ -1,4 +1,4 @@
-import { etcdApiVersion, etcdVersion } from '@quorate/protocol';
+import { etcdApiVersion, etcdVersion } from '@quorate/protocol/conventions';
 import { boolFlag, type FlagSpec } from '../arguments/flag-spec.ts';
 import type { CommandSpec } from '../command-spec.ts';
 import type { Shell } from '../completion/completion-script.ts';

@@ -6,7 +6,7 @@ import {
   snapshotStatusCommand,
 } from '../commands/snapshot/snapshot-commands.ts';
 import { completionCommands, helpCommand, versionCommand } from './common-commands.ts';
-import { type DatabaseWorks, databaseCommands } from './database-commands.ts';
+import { defragCommand, hashKvCommand, migrateCommand } from './database-commands.ts';
 import { writeOutFlag } from './global-flags.ts';
 
 const name = 'etcdutl';
@@ -15,33 +15,30 @@ const name = 'etcdutl';
 const timeoutMsDefault = 10_000;
 
 /** A drop-in replacement for etcd's `etcdutl`. */
-export function etcdutl(works: DatabaseWorks): Tool {
-  const { defrag, hashKv, migrate } = databaseCommands(works);
-  return {
+export const etcdutl: Tool = {
+  name,
+  root: {
     name,
-    root: {
-      name,
-      short: 'An administrative command line tool for etcd3.',
-      persistentFlags: [
-        durationFlag(
-          'timeout',
-          timeoutMsDefault,
-          'time to wait to obtain a file lock on db file, 0 to block indefinitely',
-        ),
-        writeOutFlag,
-      ],
-      subcommands: [
-        defrag,
-        hashKv,
-        migrate,
-        snapshotCommand([snapshotStatusCommand, snapshotRestoreCommand]),
-        versionCommand(name),
-        helpCommand,
-        ...completionCommands(name),
-      ],
-    },
-    environmentPrefix: undefined,
-    helpStyle: 'cobra',
-    showsHints: false,
-  };
-}
+    short: 'An administrative command line tool for etcd3.',
+    persistentFlags: [
+      durationFlag(
+        'timeout',
+        timeoutMsDefault,
+        'time to wait to obtain a file lock on db file, 0 to block indefinitely',
+      ),
+      writeOutFlag,
+    ],
+    subcommands: [
+      defragCommand,
+      hashKvCommand,
+      migrateCommand,
+      snapshotCommand([snapshotStatusCommand, snapshotRestoreCommand]),
+      versionCommand(name),
+      helpCommand,
+      ...completionCommands(name),
+    ],
+  },
+  environmentPrefix: undefined,
+  helpStyle: 'cobra',
+  showsHints: false,
+};

@@ -1,5 +1,5 @@
-import { shellWord } from '@quorate/ports/internal';
-import type { ActivityCaller, ActivityHolder } from '@quorate/protocol/internal';
+import { shellWord } from '@quorate/go-text';
+import type { ActivityCaller, ActivityHolder } from '@quorate/protocol';
 import type { ClusterSource } from './cluster-source.ts';
 import { type ClusterView, type MemberView, metricOf, nameOf, namesOf } from './cluster-view.ts';
 import { quoratectl } from './commands.ts';

@@ -1,5 +1,5 @@
-import type { ActivityHolder } from '@quorate/protocol/internal';
-import { remoteFirst } from '@quorate/protocol/internal';
+import type { ActivityHolder } from '@quorate/protocol';
+import { remoteFirst } from '@quorate/protocol/conventions';
 import type { SpaceAdvice } from '../conditions/space-advice.ts';
 import { readMetrics, type Sample } from './metrics-text.ts';
 

@@ -1,4 +1,4 @@
-import { shellWord } from '@quorate/ports/internal';
+import { shellWord } from '@quorate/go-text';
 import { type ClusterView, endpointOf } from './cluster-view.ts';
 
 /** A command of `quoratectl` for the cluster, or for the member with this endpoint. */

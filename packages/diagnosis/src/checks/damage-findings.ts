@@ -1,4 +1,4 @@
-import { databaseDamagedPrefix, repairsMaxDefault } from '@quorate/protocol/internal';
+import { databaseDamagedPrefix, repairsMaxDefault } from '@quorate/protocol/conventions';
 import { type ClusterView, type MemberView, metricOf, nameOf } from './cluster-view.ts';
 import { type Finding, found } from './finding.ts';
 import { plural } from './format.ts';

@@ -1,4 +1,4 @@
-import { databaseDamagedPrefix } from '@quorate/protocol/internal';
+import { databaseDamagedPrefix } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import { agreementOf } from './agreement-findings.ts';
 import type { Alarm, Certificate, ClusterView, MemberStatus, MemberView } from './cluster-view.ts';

@@ -1,4 +1,4 @@
-import { shellCommand } from '@quorate/ports/internal';
+import { shellCommand } from '@quorate/go-text';
 import type { ListedMember } from './cluster-view.ts';
 import type { PlannedStep } from './finding.ts';
 

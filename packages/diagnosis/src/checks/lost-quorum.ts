@@ -1,4 +1,4 @@
-import { shellCommand, shellWord } from '@quorate/ports/internal';
+import { shellCommand, shellWord } from '@quorate/go-text';
 import type { Advice } from '../conditions/advice.ts';
 import {
   type ClusterView,

@@ -1,4 +1,4 @@
-import { shellWord } from '@quorate/ports/internal';
+import { shellWord } from '@quorate/go-text';
 import { type ClusterView, leaderOf, nameOf } from './cluster-view.ts';
 import { quoratectl } from './commands.ts';
 import { type Finding, found } from './finding.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '@quorate/ports/internal';
+import { shellWord } from '@quorate/go-text';
 import { thresholds } from '../conditions/condition.ts';
 import type { SpaceAdvice } from '../conditions/space-advice.ts';
 import { type ClusterView, type MemberView, metricOf, nameOf, namesOf, urlOf } from './cluster-view.ts';

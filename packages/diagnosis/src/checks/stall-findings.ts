@@ -1,4 +1,4 @@
-import { recentEventMinutes } from '@quorate/protocol/internal';
+import { recentEventMinutes } from '@quorate/protocol/conventions';
 import { thresholds } from '../conditions/condition.ts';
 import { type ClusterView, metricOf, nameOf } from './cluster-view.ts';
 import { type Finding, found } from './finding.ts';

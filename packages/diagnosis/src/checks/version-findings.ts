@@ -1,4 +1,4 @@
-import { wantedEtcd } from '@quorate/protocol/internal';
+import { wantedEtcd } from '@quorate/protocol/conventions';
 import { suspendedFeatures } from '../conditions/suspended-features.ts';
 import { type ClusterView, metricOf, namesOf } from './cluster-view.ts';
 import { type Finding, found, noted } from './finding.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '@quorate/ports/internal';
+import { shellWord } from '@quorate/go-text';
 import { type all, type ConditionName, conditions } from './conditions.ts';
 import { hints } from './hints.ts';
 

@@ -1,4 +1,4 @@
-import { recentEventMinutes } from '@quorate/protocol/internal';
+import { recentEventMinutes } from '@quorate/protocol/conventions';
 import { type Condition, instance, thresholds } from './condition.ts';
 
 /** Whether the backups of members with `--backup-to` can be restored. */

@@ -1,4 +1,4 @@
-import { wantedEtcd } from '@quorate/protocol/internal';
+import { wantedEtcd } from '@quorate/protocol/conventions';
 import { alarmAlert, type Condition, instance } from './condition.ts';
 
 /** A regular expression for the releases of etcd that are too old to run beside Quorate. */

@@ -1,4 +1,4 @@
-import { recentEventMinutes } from '@quorate/protocol/internal';
+import { recentEventMinutes } from '@quorate/protocol/conventions';
 import { type Condition, instance, thresholds } from './condition.ts';
 
 const targets = 'up{job=~".*(quorate|etcd).*"}';

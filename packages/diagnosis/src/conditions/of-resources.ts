@@ -1,4 +1,4 @@
-import { recentEventMinutes } from '@quorate/protocol/internal';
+import { recentEventMinutes } from '@quorate/protocol/conventions';
 import { alarmAlert, type Condition, instance, quantile, thresholds } from './condition.ts';
 
 const percent = (share: number) => `${share * 100} %`;

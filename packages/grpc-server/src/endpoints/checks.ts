@@ -1,6 +1,6 @@
 import { hostTimerMsMax } from '@quorate/ports';
 import { AlarmType } from '@quorate/protocol';
-import { databaseDamagedPrefix } from '@quorate/protocol/internal';
+import { databaseDamagedPrefix } from '@quorate/protocol/conventions';
 import type { EtcdBackend } from '../etcd/backend.ts';
 import { type HttpHandler, methodNotAllowed, plainText } from '../http/http-message.ts';
 import type { HttpRouter } from '../http/http-router.ts';

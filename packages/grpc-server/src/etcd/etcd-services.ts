@@ -1,5 +1,5 @@
 import { systemClock } from '@quorate/http2';
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import type { AnyMethod } from '../rpc/method.ts';
 import type { CallGate } from '../rpc/server-options.ts';
 import type { RpcError } from '../status/rpc-error.ts';

@@ -1,4 +1,4 @@
-import { methodRows } from '@quorate/protocol/internal';
+import { methodRows } from '@quorate/protocol/conventions';
 import type { Call, StreamCall } from '../rpc/call.ts';
 import type { CallGate } from '../rpc/server-options.ts';
 import type { MemberView } from './backend.ts';

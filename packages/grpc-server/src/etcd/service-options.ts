@@ -1,6 +1,6 @@
 import type { Http2Clock } from '@quorate/http2';
 import type { Random } from '@quorate/ports';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 
 /** Limits of etcd's services, named after the flags that set them. */
 export interface EtcdServiceOptions {

@@ -1,6 +1,6 @@
 import { systemClock } from '@quorate/http2';
 import { KeyValue, PutRequest, RangeResponse, TxnRequest } from '@quorate/protocol';
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import type { Call } from '../rpc/call.ts';
 import { JsonConversion } from './json-conversion.ts';

@@ -1,5 +1,5 @@
 import type { AnyMessageCodec } from '@quorate/protocol';
-import { Gate, type Sharing, type Slices } from '@quorate/sharing';
+import { Gate, type Sharing, type Slices } from '@quorate/scheduler';
 import { etcdError } from '../etcd/etcd-errors.ts';
 import {
   type EncodedMessage,

@@ -1,4 +1,5 @@
-import { type AnyMessageCodec, ByteQueue, cursor, readUint32, readVarint64, wireType } from '@quorate/protocol';
+import type { AnyMessageCodec } from '@quorate/protocol';
+import { ByteQueue, cursor, readUint32, readVarint64, wireType } from '@quorate/protocol/wire';
 import { type EncodedMessage, isStreamed, messageBytes, type StreamedMessage } from '../message/framing.ts';
 import { toJson } from './json-writer.ts';
 

@@ -1,5 +1,5 @@
 import { type AnyMessageCodec, type FieldDescriptor, recursionLimit } from '@quorate/protocol';
-import { allAtOnce, type Slices } from '@quorate/sharing';
+import { allAtOnce, type Slices } from '@quorate/scheduler';
 import { tooDeepText } from '../status/rpc-error.ts';
 
 /** The JSON does not describe a valid message. `message` names the field and the problem. */

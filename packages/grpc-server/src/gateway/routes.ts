@@ -1,5 +1,5 @@
 import { type MethodDescriptor, methods } from '@quorate/protocol';
-import { rowOf } from '@quorate/protocol/internal';
+import { rowOf } from '@quorate/protocol/conventions';
 
 /** The methods of the JSON gateway by their paths below `/v3/`. */
 const byPath = new Map([...methods.values()].flatMap((method) => rowOf(method).gateway.map((path) => [path, method])));

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
-import { shellWord } from '@quorate/ports/internal';
+import { shellWord } from '@quorate/go-text';
 import { type HttpHandler, type HttpRequest, type HttpResponse, plainText } from './http-message.ts';
 
 /** Controls who may use the HTTP side of a listener. */

@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { ByteQueue } from '@quorate/protocol';
+import { ByteQueue } from '@quorate/protocol/wire';
 
 /** Bytes buffered for the reader before the sender has to wait. */
 const waitingBytesMax = 64 * 1024;

@@ -1,8 +1,8 @@
 import { type ClientRequest, type IncomingMessage, request as requestPlain } from 'node:http';
 import { request as requestEncrypted } from 'node:https';
-import { authoritiesIn, TlsAgent, type TlsConnectOptions } from '@quorate/certificates';
-import { readUrl } from '@quorate/ports/internal';
-import { Gate, limits } from '@quorate/sharing';
+import { authoritiesIn, TlsAgent, type TlsConnectOptions } from '@quorate/go-net';
+import { readUrl } from '@quorate/go-text';
+import { Gate, limits } from '@quorate/scheduler';
 import { bytesOfStream } from './bytes-of-stream.ts';
 import type { HttpRequest, HttpResponse } from './http-message.ts';
 

@@ -1,4 +1,4 @@
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import { isRpcError } from '../status/rpc-error.ts';
 import { httpStatusOf, StatusCode } from '../status/status-code.ts';
 import { ForwardError, forwardRequest, type HttpOrigin } from './forward-request.ts';

@@ -6,7 +6,7 @@ import type { Duplex } from 'node:stream';
 import { createServer as createServerOfNode, TLSSocket, type TlsOptions, type Server as TlsServer } from 'node:tls';
 import { SocketTransport, systemClock } from '@quorate/http2';
 import { hostTimerMsMax } from '@quorate/ports';
-import { Account, Sharing } from '@quorate/sharing';
+import { Account, Sharing } from '@quorate/scheduler';
 import { type AccessControlOptions, accessCheck, withAccessControl } from '../http/access-control.ts';
 import type { HttpHandler } from '../http/http-message.ts';
 import { createHttp1Server, type Http1Client, type UpgradeHandler } from '../http/http1-server.ts';

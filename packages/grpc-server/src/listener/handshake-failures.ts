@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { TLSSocket, Server as TlsServer } from 'node:tls';
-import { tlsErrorText } from '@quorate/certificates';
+import { tlsErrorText } from '@quorate/go-net';
 import { addressOf } from './socket-peer.ts';
 
 /**

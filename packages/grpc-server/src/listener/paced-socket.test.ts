@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { PassThrough } from 'node:stream';
 import { systemClock } from '@quorate/http2';
-import { Turns } from '@quorate/sharing';
+import { Turns } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { PacedSocket } from './paced-socket.ts';
 

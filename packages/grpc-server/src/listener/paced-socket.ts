@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { Server as TlsServer } from 'node:tls';
-import { Account, type Task, type Turns } from '@quorate/sharing';
+import { Account, type Task, type Turns } from '@quorate/scheduler';
 import { LineEnds } from './line-ends.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { Transport, TransportHandler } from '@quorate/http2';
-import type { Account, Task, Turns } from '@quorate/sharing';
+import type { Account, Task, Turns } from '@quorate/scheduler';
 
 /** An HTTP/2 connection whose input is processed in turns. */
 export class PacedTransport implements Transport, Task {

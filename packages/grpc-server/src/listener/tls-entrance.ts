@@ -1,7 +1,7 @@
 import type { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import type { TLSSocket, Server as TlsServer } from 'node:tls';
-import type { Account, Turns } from '@quorate/sharing';
+import type { Account, Turns } from '@quorate/scheduler';
 import { HandshakeFailures } from './handshake-failures.ts';
 import { PacedHandshake } from './paced-socket.ts';
 import { addressOf, identify } from './socket-peer.ts';

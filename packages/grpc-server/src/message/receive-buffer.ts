@@ -1,4 +1,4 @@
-import { ByteQueue } from '@quorate/protocol';
+import { ByteQueue } from '@quorate/protocol/wire';
 
 /** Counts the bytes that unfinished messages take. */
 export interface MessageMemory {

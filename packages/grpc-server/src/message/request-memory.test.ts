@@ -1,5 +1,5 @@
 import { systemClock } from '@quorate/http2';
-import { Account, Sharing } from '@quorate/sharing';
+import { Account, Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { ReceiveBuffer } from './receive-buffer.ts';
 import { RequestMemory } from './request-memory.ts';

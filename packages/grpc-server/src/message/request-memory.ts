@@ -1,4 +1,4 @@
-import { type Account, type Holding, limits, type Sharing } from '@quorate/sharing';
+import { type Account, type Holding, limits, type Sharing } from '@quorate/scheduler';
 import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 import type { MessageMemory } from './receive-buffer.ts';

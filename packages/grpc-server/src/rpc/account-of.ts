@@ -1,4 +1,4 @@
-import { Account } from '@quorate/sharing';
+import { Account } from '@quorate/scheduler';
 import type { Peer } from './call.ts';
 
 /** The account that work on a call is charged to. Callers within the process may have none. */

@@ -1,4 +1,4 @@
-import type { Account } from '@quorate/sharing';
+import type { Account } from '@quorate/scheduler';
 import type { EncodedMessage, StreamedMessage } from '../message/framing.ts';
 import type { Metadata } from '../metadata/metadata.ts';
 

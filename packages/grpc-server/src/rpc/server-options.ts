@@ -1,5 +1,5 @@
 import type { Http2Clock } from '@quorate/http2';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import type { EncodedMessage } from '../message/framing.ts';
 import type { RpcError } from '../status/rpc-error.ts';
 import type { Call, Peer } from './call.ts';

@@ -11,8 +11,8 @@ import {
   type StreamHandler,
   type Transport,
 } from '@quorate/http2';
-import type { Reader } from '@quorate/sharing';
-import { Account, Gate, limits, type Sharing } from '@quorate/sharing';
+import type { Reader } from '@quorate/scheduler';
+import { Account, Gate, limits, type Sharing } from '@quorate/scheduler';
 import type { HttpHandler } from '../http/http-message.ts';
 import { serveHttp } from '../http/http2-exchange.ts';
 import { RequestMemory } from '../message/request-memory.ts';

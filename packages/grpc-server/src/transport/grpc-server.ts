@@ -1,5 +1,5 @@
 import { type Http2Clock, type Http2Counter, http2Counters, type Transport } from '@quorate/http2';
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import type { HttpHandler } from '../http/http-message.ts';
 import type { Peer } from '../rpc/call.ts';
 import type { CallMetricsSnapshot } from '../rpc/call-metrics.ts';

@@ -6,7 +6,7 @@ import {
   type ServerStream,
   type StreamHandler,
 } from '@quorate/http2';
-import { type Gate, limits, type Place } from '@quorate/sharing';
+import { type Gate, limits, type Place } from '@quorate/scheduler';
 import { CompressedOutput } from '../message/compressed-output.ts';
 import { decompress, type Encoding } from '../message/compression.ts';
 import {

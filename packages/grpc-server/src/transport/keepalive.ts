@@ -1,5 +1,5 @@
 import { ErrorCode, type Http2Clock, type Http2ServerConnection, type Http2Timer } from '@quorate/http2';
-import { socketBufferBytesMax, transferMsMax } from '@quorate/ports/internal';
+import { socketBufferBytesMax, transferMsMax } from '@quorate/ports';
 import type { KeepaliveOptions } from '../rpc/server-options.ts';
 
 const defaults = { intervalMs: 7_200_000, timeoutMs: 20_000, clientIntervalMsMin: 5_000 };

@@ -8,7 +8,7 @@ import {
 import { connect as connectTcp } from 'node:net';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { systemClock } from '@quorate/http2';
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { frameMessage, readPrefixLength, writePrefix } from '../message/framing.ts';
 import type { Responder } from '../rpc/call.ts';

@@ -1,5 +1,5 @@
 import type { Logger } from '@quorate/ports';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import type { Callers, InitialCluster, JoinPeers, Mounts } from '../boot/join/joiner.ts';
 import type { DatabaseRequest, RepairOptions } from '../boot/repair/repair-options.ts';
 import type { RaftLogWriter } from '../replica/loop/raft-log-writer.ts';

@@ -1,5 +1,5 @@
 import { AlarmType } from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { bootMember } from '../boot/boot-member.ts';
 import type { BootedMember } from '../boot/open-state.ts';
 import { Lifecycle, type MemberEnd } from '../replica/lifecycle.ts';

@@ -1,5 +1,5 @@
 import { silentLogger } from '@quorate/ports';
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it, vi } from 'vitest';
 import { damageColdValue, RepairingCluster, stoppedFollower } from '../testdata/repairing-cluster.ts';
 import type { Peers } from './machine.ts';

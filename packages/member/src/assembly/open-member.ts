@@ -1,6 +1,7 @@
-import { shellCommand, shellWord } from '@quorate/ports/internal';
-import { patientHashMs, unlessAborted } from '@quorate/protocol/internal';
-import { limits, type Sharing } from '@quorate/sharing';
+import { shellCommand, shellWord } from '@quorate/go-text';
+import { unlessAborted } from '@quorate/ports';
+import { patientHashMs } from '@quorate/protocol/conventions';
+import { limits, type Sharing } from '@quorate/scheduler';
 import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, urlsOf, viewOf } from '../boot/join/bootstrap.ts';
 import type { Joiner, MemberBootstrap } from '../boot/join/joiner.ts';

@@ -1,6 +1,6 @@
+import { unlessAborted } from '@quorate/ports';
 import { RequestError } from '@quorate/protocol';
-import { unlessAborted } from '@quorate/protocol/internal';
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, viewOf } from '../boot/join/bootstrap.ts';
 import { RecoveryState } from '../boot/recovery-state.ts';

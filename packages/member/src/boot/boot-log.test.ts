@@ -1,5 +1,5 @@
+import { SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import { Entry, HardState, WalMetadata, WalSnapshot } from '@quorate/protocol';
-import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { Wal } from '@quorate/wal';
 import { expect, it } from 'vitest';
 import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';

@@ -1,9 +1,15 @@
-import { formatGoDuration } from '@quorate/go-duration';
+import { formatGoDuration } from '@quorate/go-text';
 import { type Disk, mark, recoveryAdvice } from '@quorate/ports';
-import { type ConfState, type Entry, foundingTerm, type HardState } from '@quorate/protocol';
-import { bytesAllowed, limits } from '@quorate/sharing';
-import { foundingLog } from '@quorate/snapshot';
-import { decodeLogIdentity, emptyFingerprint, encodeLogIdentity, isFingerprint } from '@quorate/snapshot/internal';
+import type { ConfState, Entry, HardState } from '@quorate/protocol';
+import { foundingTerm } from '@quorate/protocol/conventions';
+import { bytesAllowed, limits } from '@quorate/scheduler';
+import {
+  decodeLogIdentity,
+  emptyFingerprint,
+  encodeLogIdentity,
+  foundingLog,
+  isFingerprint,
+} from '@quorate/snapshot/cluster';
 import { type OpenWalOptions, readWal, validSnapshotRecords, Wal, type WalOptions, type WalRepair } from '@quorate/wal';
 import { FatalMemberError, IncompleteLogError } from '../state/member-error.ts';
 import type { BootOptions } from './boot-options.ts';

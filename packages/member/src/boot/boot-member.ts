@@ -1,5 +1,5 @@
 import { assert } from '@quorate/ports';
-import { type RestoreMarker, readRestoreMarker } from '@quorate/snapshot/internal';
+import { type RestoreMarker, readRestoreMarker } from '@quorate/snapshot/cluster';
 import { hasWal } from '@quorate/wal';
 import { FatalMemberError, mismatchAdvice } from '../state/member-error.ts';
 import type { StateDelegate } from '../state/member-state.ts';

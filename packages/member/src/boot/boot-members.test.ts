@@ -1,5 +1,5 @@
 import { ConfChange, ConfState, EntryType } from '@quorate/protocol';
-import { type ClusterMember, decodeMember } from '@quorate/snapshot';
+import { type ClusterMember, decodeMember } from '@quorate/snapshot/cluster';
 import { readWal } from '@quorate/wal';
 import { describe, expect, it } from 'vitest';
 import type { MemberOptions } from '../replica/member-options.ts';

@@ -1,9 +1,10 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { Disk } from '@quorate/ports';
-import { ConfChange, ConfChangeType, ConfState, EntryType, hexId } from '@quorate/protocol';
+import { ConfChange, ConfChangeType, ConfState, EntryType } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { loadNewestSnapFile } from '@quorate/snapshot';
-import { decodeMembershipStore } from '@quorate/snapshot/internal';
-import { committedEntries, listSegments } from '@quorate/wal/internal';
+import { decodeMembershipStore } from '@quorate/snapshot/cluster';
+import { committedEntries, listSegments } from '@quorate/wal/segments';
 import { addPublished } from '../state/apply/published-attributes.ts';
 import { confStateOf, correctMembers, isJoint, storedMembers } from '../state/cluster/correct-members.ts';
 import { type LoggedPast, loggedMembers } from '../state/cluster/logged-members.ts';

@@ -1,6 +1,6 @@
-import { foundingTerm } from '@quorate/protocol';
+import { foundingTerm } from '@quorate/protocol/conventions';
 import { WalError } from '@quorate/wal';
-import { listSegments } from '@quorate/wal/internal';
+import { listSegments } from '@quorate/wal/segments';
 import { damageIn, problemIn } from '../state/database-damage.ts';
 import { FatalMemberError, IncompleteLogError } from '../state/member-error.ts';
 import { isDataMounted, type MemberFiles } from './boot-log.ts';

@@ -1,18 +1,9 @@
-import { nobody } from '@quorate/auth';
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
-import { shellWord } from '@quorate/ports/internal';
-import {
-  ConfChange,
-  ConfChangeType,
-  Entry,
-  EntryType,
-  foundingTerm,
-  type HardState,
-  hexId,
-  RevisionRaiseRequest,
-} from '@quorate/protocol';
-import { revisionAfterRestore } from '@quorate/protocol/internal';
-import { encodeConfigChangeContext, isStarted } from '@quorate/snapshot';
+import { adviceOf } from '@quorate/diagnosis/conditions';
+import { shellWord } from '@quorate/go-text';
+import { ConfChange, ConfChangeType, Entry, EntryType, type HardState, RevisionRaiseRequest } from '@quorate/protocol';
+import { foundingTerm, hexId, revisionAfterRestore } from '@quorate/protocol/conventions';
+import { encodeConfigChangeContext, isStarted } from '@quorate/snapshot/cluster';
+import { nobody } from '../state/auth/caller.ts';
 import { Membership, membershipChangeOf } from '../state/cluster/membership.ts';
 import { wrapRequest } from '../state/entry/request-envelope.ts';
 import { FatalMemberError, MemberError } from '../state/member-error.ts';

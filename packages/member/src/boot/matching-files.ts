@@ -1,7 +1,8 @@
 import type { Disk } from '@quorate/ports';
-import { ConfChange, ConfState, EntryType, foundingTerm } from '@quorate/protocol';
-import { clusterIdFromMemberIds } from '@quorate/snapshot';
-import { consumeRestoreMarker, revisionOfFingerprint, unfinishedRestorePath } from '@quorate/snapshot/internal';
+import { ConfChange, ConfState, EntryType } from '@quorate/protocol';
+import { foundingTerm } from '@quorate/protocol/conventions';
+import { clusterIdFromMemberIds, consumeRestoreMarker, revisionOfFingerprint } from '@quorate/snapshot/cluster';
+import { unfinishedRestorePath } from '@quorate/snapshot/files';
 import { FatalMemberError } from '../state/member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
 import type { BootedLog } from './boot-log.ts';

@@ -1,6 +1,6 @@
 import { type Disk, makeDurableDirectory, mark, parentOf } from '@quorate/ports';
-import { findReceivedDatabase, purgeReceivedDatabases } from '@quorate/snapshot';
-import { lockLog } from '@quorate/wal/internal';
+import { findReceivedDatabase, purgeReceivedDatabases } from '@quorate/snapshot/files';
+import { lockLog } from '@quorate/wal/segments';
 import { createLog, isUnused, type MemberDirectory, type MemberFiles, openLog } from './boot-log.ts';
 import type { BootOptions } from './boot-options.ts';
 import type { DataLayout } from './data-layout.ts';

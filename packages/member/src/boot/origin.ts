@@ -1,4 +1,4 @@
-import { emptyFingerprint } from '@quorate/snapshot/internal';
+import { emptyFingerprint } from '@quorate/snapshot/cluster';
 
 /**
  * Where a cluster's data comes from. A restore and a forced start keep the ids of members and cluster, so only this

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { assert, makeDurableDirectory, Periodic, parentOf } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
-import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot';
-import { readFile, writeDurably } from '@quorate/snapshot/internal';
+import { hexId } from '@quorate/protocol/conventions';
+import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot/cluster';
+import { readFile, writeDurably } from '@quorate/snapshot/files';
 import type { Damage } from '../state/database-damage.ts';
 import { MemberError } from '../state/member-error.ts';
 import type { MemberState } from '../state/member-state.ts';
@@ -46,7 +46,7 @@ interface OtherNotes {
   readonly hadForceFlag?: true | undefined;
   /** The list that `--update-peer-urls` has stored, as JSON. */
   readonly updatedTo?: string | undefined;
-  /** @internal Where members had other data, by id, while no majority has said who is right. */
+  /** Where members had other data, by id, while no majority has said who is right. */
   readonly disputed?: Readonly<Record<string, readonly DisputedNote[]>> | undefined;
 }
 
@@ -185,7 +185,7 @@ export class RecoveryState {
     await this.#store({}).catch(() => {});
   }
 
-  /** @internal Refuses later changes. A late response of a peer must not overwrite the notes of the next start. */
+  /** Refuses later changes. A late response of a peer must not overwrite the notes of the next start. */
   close(): Promise<void> {
     this.#timers.stop();
     return this.#written;

@@ -1,5 +1,5 @@
 import { Database } from '@quorate/bbolt';
-import type { DiskOperation } from '@quorate/simulated-ports';
+import type { DiskOperation } from '@quorate/ports/simulated';
 import { Wal } from '@quorate/wal';
 import { expect, it } from 'vitest';
 import { Member } from '../assembly/member.ts';

@@ -1,5 +1,5 @@
-import { foundingTerm } from '@quorate/protocol';
-import { dataFingerprint } from '@quorate/snapshot/internal';
+import { foundingTerm } from '@quorate/protocol/conventions';
+import { dataFingerprint } from '@quorate/snapshot/cluster';
 import type { MemberState } from '../state/member-state.ts';
 import { isUnused, type MemberFiles, startingFingerprint } from './boot-log.ts';
 import type { BootOptions } from './boot-options.ts';

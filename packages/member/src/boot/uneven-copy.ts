@@ -1,5 +1,5 @@
 import { mark } from '@quorate/ports';
-import { foundingTerm } from '@quorate/protocol';
+import { foundingTerm } from '@quorate/protocol/conventions';
 import { readWal } from '@quorate/wal';
 import { loggedMembers } from '../state/cluster/logged-members.ts';
 import type { BootedLog, MemberFiles } from './boot-log.ts';

@@ -1,5 +1,5 @@
 import { RawNode } from '@quorate/raft';
-import { limits } from '@quorate/sharing';
+import { limits } from '@quorate/scheduler';
 import type { MemberBootstrap } from '../boot/join/joiner.ts';
 import type { BootedMember } from '../boot/open-state.ts';
 import type { MemberOptions } from './member-options.ts';

@@ -49,11 +49,7 @@ export class Lifecycle {
     for (const task of tasks) if (task) this.#tasks.push({ from, task });
   }
 
-  /**
-   * The same for the member's own tasks, each of which needs a name.
-   *
-   * @internal
-   */
+  /** The same for the member's own tasks, each of which needs a name. */
   runTasks(from: Status, tasks: { readonly [Name in TaskName]?: Task | undefined }): void {
     this.run(from, ...Object.values(tasks));
   }

@@ -1,4 +1,4 @@
-import type { ClusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { BootOptions } from '../boot/boot-options.ts';
 import type { AppliedEntry } from '../state/entry/applied-results.ts';
 import type { RaftLogWriter } from './loop/raft-log-writer.ts';
@@ -16,9 +16,9 @@ export interface MemberOptions extends BootOptions {
   readonly remote: RemoteMembers;
   /** Asks another member whom it knows. Without it, a member with a new log cannot learn that it has run before. */
   readonly membersOf?: (urls: readonly string[]) => Promise<readonly ClusterMember[]>;
-  /** @internal Asks another member for its `Agreement.digests`. Without it, only this member's disputes count. */
+  /** Asks another member for its `Agreement.digests`. Without it, only this member's disputes count. */
   readonly digestsOf?: (urls: readonly string[]) => Promise<string | undefined>;
-  /** @internal Asks another member for its `positions`. Without it, only a leader can show a rollback. */
+  /** Asks another member for its `positions`. Without it, only a leader can show a rollback. */
   readonly positionsOf?: (urls: readonly string[], timeoutMs: number) => Promise<string | undefined>;
   /** Called when the leader changed. */
   readonly onLeaderChanged?: (leaderId: bigint, isLeader: boolean) => void;

@@ -1,13 +1,13 @@
-import { hexId } from '@quorate/protocol';
-import { limits } from '@quorate/sharing';
+import { hexId } from '@quorate/protocol/conventions';
+import { limits } from '@quorate/scheduler';
 import { startingFingerprint } from '../boot/boot-log.ts';
 import type { BootedMember } from '../boot/open-state.ts';
 import { Applier } from '../state/apply/applier.ts';
-import { Permissions } from '../state/apply/permissions.ts';
 import { SlowApplies } from '../state/apply/slow-applies.ts';
 import { SpaceQuota } from '../state/apply/space-quota.ts';
-import { Callers } from './authorization/callers.ts';
-import { Logins, type LoginsOptions } from './authorization/logins.ts';
+import { Callers } from '../state/auth/callers.ts';
+import { Permissions } from '../state/auth/entry-permissions.ts';
+import { Logins, type LoginsOptions } from '../state/auth/logins.ts';
 import { createNode } from './create-node.ts';
 import { LeaderTransfer } from './leadership/leader-transfer.ts';
 import { Leadership } from './leadership/leadership.ts';

@@ -1,20 +1,21 @@
-import type { Caller } from '@quorate/auth';
 import type { HashKvResult } from '@quorate/mvcc-store';
-import { EntryType, foundingTerm, hexId, type SnapshotBody } from '@quorate/protocol';
+import { EntryType } from '@quorate/protocol';
+import { foundingTerm, hexId, type SnapshotBody } from '@quorate/protocol/conventions';
 import type { RawNode } from '@quorate/raft';
-import type { ClusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { PeerAddress } from '../boot/join/joiner.ts';
 import type { BootedMember } from '../boot/open-state.ts';
 import type { RecoveryState } from '../boot/recovery-state.ts';
 import type { DatabaseRequest } from '../boot/repair/repair-options.ts';
 import type { SlowApplies } from '../state/apply/slow-applies.ts';
+import type { Authorization } from '../state/auth/authorization.ts';
+import type { Caller } from '../state/auth/caller.ts';
 import type { AppliedResults } from '../state/entry/applied-results.ts';
 import type { LoggedRequests, RequestKind } from '../state/entry/request-envelope.ts';
 import type { Provenance } from '../state/hash-comparison.ts';
 import { explained, MemberError } from '../state/member-error.ts';
 import type { MemberMeasures } from '../state/member-measures.ts';
 import type { MemberState } from '../state/member-state.ts';
-import type { Authorization } from './authorization/authorization.ts';
 import { isOnlyVoter } from './create-node.ts';
 import type { Leadership } from './leadership/leadership.ts';
 import type { LeaseRequests } from './lease/lease-requests.ts';
@@ -63,11 +64,8 @@ export abstract class Replica {
   /** The recovery state: what the log and the database cannot show. */
   readonly databaseNotes: RecoveryState;
   readonly agreement: Agreement;
-  /** @internal */
   readonly lifecycle: Lifecycle;
-  /** @internal */
   readonly gate: ReplicaParts['gate'];
-  /** @internal */
   readonly progress: ReplicaParts['progress'];
   readonly #options: MemberOptions;
   readonly #booted: BootedMember;
@@ -194,29 +192,17 @@ export abstract class Replica {
     return this.state.storeIndex;
   }
 
-  /**
-   * The index of the last entry that is on disk.
-   *
-   * @internal
-   */
+  /** The index of the last entry that is on disk. */
   get syncedIndex(): number {
     return this.#booted.storage.lastIndex();
   }
 
-  /**
-   * The term of the last entry that is on disk.
-   *
-   * @internal
-   */
+  /** The term of the last entry that is on disk. */
   get syncedTerm(): number {
     return this.#booted.storage.term(this.syncedIndex) ?? 0;
   }
 
-  /**
-   * For how long the log has had something to write and finished nothing, in milliseconds.
-   *
-   * @internal
-   */
+  /** For how long the log has had something to write and finished nothing, in milliseconds. */
   get logStalledMs(): number {
     return this.#parts.loop.logStalledMs;
   }
@@ -226,12 +212,12 @@ export abstract class Replica {
     return this.#booted.log.fingerprint;
   }
 
-  /** @internal Where the other members are looked for, once this one has started. */
+  /** Where the other members are looked for, once this one has started. */
   get peerAddresses(): readonly PeerAddress[] {
     return this.#parts.peers.addresses;
   }
 
-  /** @internal The members that this start has left behind with `--force-new-cluster`. */
+  /** The members that this start has left behind with `--force-new-cluster`. */
   get formerPeers(): readonly PeerAddress[] {
     return this.#booted.formerPeers;
   }
@@ -301,7 +287,7 @@ export abstract class Replica {
   }
 
   /**
-   * @internal Every setting that can be without effect for the sake of etcd members, and whether it is. A held cluster
+   * Every setting that can be without effect for the sake of etcd members, and whether it is. A held cluster
    * version alone suspends nothing.
    */
   get suspendedFeatures(): Readonly<Record<'lease-checkpoints' | 'several-learners', boolean>> {
@@ -313,7 +299,7 @@ export abstract class Replica {
     };
   }
 
-  /** @internal How far this member's log is synced and committed, and how far it has seen those of the others. */
+  /** How far this member's log is synced and committed, and how far it has seen those of the others. */
   get positions(): string {
     return this.#parts.positions.text;
   }
@@ -338,11 +324,7 @@ export abstract class Replica {
     return this.#parts.quota.hasRoomFor(bytes);
   }
 
-  /**
-   * Whether this member has asked for its own NOSPACE alarm since the last call.
-   *
-   * @internal
-   */
+  /** Whether this member has asked for its own NOSPACE alarm since the last call. */
   takeAskedForAlarm(): boolean {
     return this.#parts.quota.takeAskedForAlarm();
   }

@@ -1,6 +1,6 @@
 import type { Backend } from '@quorate/mvcc-store';
 import type { ConfState } from '@quorate/protocol';
-import { decodeConfState, encodeConfState } from '@quorate/snapshot';
+import { decodeConfState, encodeConfState } from '@quorate/snapshot/cluster';
 
 const indexKey = new TextEncoder().encode('consistent_index');
 const termKey = new TextEncoder().encode('term');

@@ -1,5 +1,5 @@
 import { DatabaseError } from '@quorate/bbolt';
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { StoreError } from '@quorate/mvcc-store';
 import { DiskError, Listeners, type Logger, recoveryAdvice } from '@quorate/ports';
 import { RequestError } from '@quorate/protocol';

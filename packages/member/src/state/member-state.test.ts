@@ -1,9 +1,9 @@
 import { Database, type DatabaseCopy } from '@quorate/bbolt';
-import { Lessor } from '@quorate/lease';
 import { type Disk, pause } from '@quorate/ports';
 import { expect, it, vi } from 'vitest';
 import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
 import { ConsistentIndex } from './consistent-index.ts';
+import { Lessor } from './lease/lessor/lessor.ts';
 
 const path = '/data/member/snap/db';
 

@@ -1,16 +1,19 @@
-import { AuthStore, type SignedTokens, SimpleTokens } from '@quorate/auth';
 import { type CopyOptions, Database, type DatabaseCopy, type DefragmentResult, type OpeningScan } from '@quorate/bbolt';
-import { type Checkpoint, Lessor, type LessorOptions } from '@quorate/lease';
 import { Backend, RestoredKeys, Store, WatchHub } from '@quorate/mvcc-store';
 import type { Disk } from '@quorate/ports';
 import type { ConfState } from '@quorate/protocol';
-import { limits, Sharing } from '@quorate/sharing';
-import type { KnownMembers, PublishedAttributes } from '@quorate/snapshot';
+import { limits, Sharing } from '@quorate/scheduler';
+import type { KnownMembers, PublishedAttributes } from '@quorate/snapshot/cluster';
 import { AlarmRegistry } from './alarm-registry.ts';
+import type { SignedTokens } from './auth/caller.ts';
+import { AuthStore } from './auth/store/auth-store.ts';
+import { SimpleTokens } from './auth/tokens/simple-tokens.ts';
 import { ClusterStore } from './cluster/cluster-store.ts';
 import { Membership } from './cluster/membership.ts';
 import { ConsistentIndex } from './consistent-index.ts';
 import { DatabaseDamage, problemIn } from './database-damage.ts';
+import { Lessor } from './lease/lessor/lessor.ts';
+import type { Checkpoint, LessorOptions } from './lease/lessor/lessor-options.ts';
 import type { StateOptions } from './state-options.ts';
 
 /** Callbacks of the state. */

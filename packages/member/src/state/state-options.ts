@@ -1,6 +1,6 @@
-import type { Passwords, SignedTokens } from '@quorate/auth';
 import type { Clock, Disk, Failpoints, Logger, Random } from '@quorate/ports';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
+import type { Passwords, SignedTokens } from './auth/caller.ts';
 import type { MemberMeasures } from './member-measures.ts';
 
 /** How users authenticate. */
@@ -29,7 +29,7 @@ export interface StateOptions {
   readonly auth: AuthOptions;
   /** Filled in by the member, for the caller to read. */
   readonly measures: MemberMeasures;
-  /** For fault tests; see packages/failpoints/failpoints.md. */
+  /** For fault tests; see apps/server/failpoints.md. */
   readonly failpoints?: Failpoints | undefined;
   /** `--election-timeout`, in milliseconds; at least five heartbeats. */
   readonly electionMs: number;

@@ -1,21 +1,20 @@
 import {
   type BackupStatus,
   type BackupTarget,
-  BackupVerifier,
   BackupWriter,
   type Compression,
   DatabaseSource,
   type EncryptionKey,
-  lastCheck,
-  PastMoments,
   reachableSpans,
   readCatalogs,
   type TargetReport,
-  type VerifierStatus,
+  zstd,
 } from '@quorate/backup';
-import { backedUpRevision, zstd } from '@quorate/backup/internal';
+import { backedUpRevision, lastCheck } from '@quorate/backup/catalog';
+import { BackupVerifier, PastMoments, type VerifierStatus } from '@quorate/backup/recover';
 import type { Logger } from '@quorate/ports';
-import { AlarmType, BackupStatusResponse, hex16 } from '@quorate/protocol';
+import { AlarmType, BackupStatusResponse } from '@quorate/protocol';
+import { hex16 } from '@quorate/protocol/conventions';
 import type { MemberOptions } from '../replica/member-options.ts';
 import type { Replica } from '../replica/replica.ts';
 

@@ -1,5 +1,6 @@
 import type { Clock } from '@quorate/ports';
-import { RaftMessage, type PeerHandler, type SnapshotBody } from '@quorate/protocol';
+import { RaftMessage } from '@quorate/protocol';
+import type { PeerHandler, SnapshotBody } from '@quorate/protocol/conventions';
 import { announcedEntryKinds } from '../replica/version/entry-support.ts';
 import type { PeerTransport } from '../replica/peers/peer-transport.ts';
 

@@ -1,4 +1,4 @@
-import type { SimulatedDisk } from '@quorate/simulated-ports';
+import type { SimulatedDisk } from '@quorate/ports/simulated';
 import type { Damage } from '../state/database-damage.ts';
 import type { DatabaseRequest, RepairOptions } from '../boot/repair/repair-options.ts';
 import type { MemberOptions } from '../replica/member-options.ts';

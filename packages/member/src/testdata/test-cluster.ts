@@ -1,8 +1,9 @@
-import { clusterMember, type ClusterMember } from '@quorate/snapshot';
-import type { Passwords } from '@quorate/auth';
+import { clusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
+import type { Passwords } from '../state/auth/caller.ts';
 import { silentLogger } from '@quorate/ports';
 import { DeleteRangeRequest, KeyValue, LeaseGrantRequest, PutRequest, RangeRequest } from '@quorate/protocol';
-import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
+import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import { Member } from '../assembly/member.ts';
 import type { MemberEnd } from '../replica/lifecycle.ts';
 import { MemberMeasures } from '../state/member-measures.ts';

@@ -1,6 +1,6 @@
 import { Database } from '@quorate/bbolt';
 import type { Failpoints } from '@quorate/ports';
-import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
+import { SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { Backend, type BackendOptions, bucketNames } from './backend.ts';
 

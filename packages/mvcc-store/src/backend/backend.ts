@@ -121,11 +121,7 @@ export class Backend {
     return this.#operations;
   }
 
-  /**
-   * For how long commits have been under way without one becoming durable, in milliseconds.
-   *
-   * @internal
-   */
+  /** For how long commits have been under way without one becoming durable, in milliseconds. */
   get stalledMs(): number {
     return this.#commitsUnderWay === 0 ? 0 : this.#clock.monotonicMs() - this.#progressMs;
   }
@@ -153,8 +149,6 @@ export class Backend {
   /**
    * Runs `work` as soon as a commit can begin, so that nothing is applied between what it reads and its commit.
    * `current` is asked after each wait, in which a snapshot may replace the database. Rejects after {@link halt}.
-   *
-   * @internal
    */
   static async atCommit<Result>(current: () => Backend, work: (backend: Backend) => Promise<Result>): Promise<Result> {
     if (!current().database.canCommit) mark('a forced commit waits for the disk');
@@ -285,11 +279,7 @@ export class Backend {
     this.#letGo();
   }
 
-  /**
-   * Throws after {@link halt}, when an entry may be half applied and the last commit lacks the latest ones.
-   *
-   * @internal
-   */
+  /** Throws after {@link halt}, when an entry may be half applied and the last commit lacks the latest ones. */
   requireRunning(): void {
     if (!this.#isHalted) return;
     throw new RequestError('stopped', 'stopped', 'the database accepts no more commits, because its member has failed');

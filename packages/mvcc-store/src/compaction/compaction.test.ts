@@ -1,8 +1,8 @@
 import { Database, type Leaf } from '@quorate/bbolt';
 import { pause } from '@quorate/ports';
-import { readCompactMarks } from '@quorate/protocol/internal';
-import type { Turns } from '@quorate/sharing';
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
+import { readCompactMarks } from '@quorate/protocol/conventions';
+import type { Turns } from '@quorate/scheduler';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { keysOf, put, range, remove, show, txn } from '../testdata/requests.ts';
 import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';

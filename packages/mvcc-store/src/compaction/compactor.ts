@@ -1,6 +1,6 @@
 import { type Clock, type Failpoints, type Logger, mark, pause } from '@quorate/ports';
-import { readCompactMarks } from '@quorate/protocol/internal';
-import { Gate, type Pace, type Slices, type Turns } from '@quorate/sharing';
+import { readCompactMarks } from '@quorate/protocol/conventions';
+import { Gate, type Pace, type Slices, type Turns } from '@quorate/scheduler';
 import type { StoreState } from '../state/store-state.ts';
 import type { CountingStoreCounters } from '../store/store-counters.ts';
 import { StoreError } from '../store-error.ts';

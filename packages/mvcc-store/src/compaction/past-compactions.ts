@@ -1,5 +1,9 @@
-import { revisionKey } from '@quorate/protocol';
-import { finishedCompactionKey, readCompactMarks, scheduledCompactionKey } from '@quorate/protocol/internal';
+import {
+  finishedCompactionKey,
+  readCompactMarks,
+  revisionKey,
+  scheduledCompactionKey,
+} from '@quorate/protocol/conventions';
 import type { Backend } from '../backend/backend.ts';
 import type { HashKvResult } from '../result/results.ts';
 

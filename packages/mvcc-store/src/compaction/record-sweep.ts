@@ -1,7 +1,7 @@
 import type { Leaf } from '@quorate/bbolt';
 import { crc32c } from '@quorate/crc32c';
 import { knob } from '@quorate/ports';
-import { mainOf, revisionKey, subOf } from '@quorate/protocol';
+import { mainOf, revisionKey, subOf } from '@quorate/protocol/conventions';
 import { KvHasher } from '../hash/kv-hasher.ts';
 import type { StoreState } from '../state/store-state.ts';
 import type { KeptRevisions } from '../tree-index/kept-revisions.ts';

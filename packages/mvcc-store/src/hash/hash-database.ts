@@ -1,5 +1,5 @@
 import { crc32c } from '@quorate/crc32c';
-import type { Pace } from '@quorate/sharing';
+import type { Pace } from '@quorate/scheduler';
 import { Backend } from '../backend/backend.ts';
 import type { StoreState } from '../state/store-state.ts';
 

@@ -1,5 +1,5 @@
-import { readCompactMarks } from '@quorate/protocol/internal';
-import type { Pace } from '@quorate/sharing';
+import { readCompactMarks } from '@quorate/protocol/conventions';
+import type { Pace } from '@quorate/scheduler';
 import { keyOf } from '../history/record-reader.ts';
 import type { HashKvResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';

@@ -1,4 +1,4 @@
-import { Gate, type Place } from '@quorate/sharing';
+import { Gate, type Place } from '@quorate/scheduler';
 
 /**
  * Computes hashes one at a time, because each reads the whole database. Requests that wait for the same revision share

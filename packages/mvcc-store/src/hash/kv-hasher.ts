@@ -1,5 +1,5 @@
 import { crc32c } from '@quorate/crc32c';
-import { isTombstoneKey, mainOf, subOf } from '@quorate/protocol';
+import { isTombstoneKey, mainOf, subOf } from '@quorate/protocol/conventions';
 
 const bucketName = new TextEncoder().encode('key');
 

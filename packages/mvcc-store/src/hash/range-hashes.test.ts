@@ -1,6 +1,6 @@
 import { crc32c } from '@quorate/crc32c';
-import { isTombstoneKey, mainOf, revisionKey } from '@quorate/protocol';
-import { largeValueSizes, SeededRandom } from '@quorate/simulated-ports';
+import { largeValueSizes, SeededRandom } from '@quorate/ports/simulated';
+import { isTombstoneKey, mainOf, revisionKey } from '@quorate/protocol/conventions';
 import { expect, it, vi } from 'vitest';
 import { put, remove } from '../testdata/requests.ts';
 import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';

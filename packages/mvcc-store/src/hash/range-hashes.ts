@@ -1,7 +1,7 @@
 import { crc32c } from '@quorate/crc32c';
 import type { Clock } from '@quorate/ports';
-import { mainOf, revisionKey, subOf } from '@quorate/protocol';
-import { Gate, type Turns } from '@quorate/sharing';
+import { mainOf, revisionKey, subOf } from '@quorate/protocol/conventions';
+import { Gate, type Turns } from '@quorate/scheduler';
 import { keyOf } from '../history/record-reader.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';

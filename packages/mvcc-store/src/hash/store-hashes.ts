@@ -1,5 +1,5 @@
 import type { Clock } from '@quorate/ports';
-import type { Turns } from '@quorate/sharing';
+import type { Turns } from '@quorate/scheduler';
 import type { HashKvResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import type { CountingStoreCounters } from '../store/store-counters.ts';

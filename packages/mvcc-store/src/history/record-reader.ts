@@ -1,13 +1,5 @@
-import {
-  cursor,
-  DecodeError,
-  KeyValue,
-  readInt64,
-  readInt64Bigint,
-  readLength,
-  readTag,
-  skipField,
-} from '@quorate/protocol';
+import { DecodeError, KeyValue } from '@quorate/protocol';
+import { cursor, readInt64, readInt64Bigint, readLength, readTag, skipField } from '@quorate/protocol/wire';
 import { keyText } from '../tree-index/key-text.ts';
 
 // Tags of mvccpb.KeyValue: field number and wire type.

@@ -1,5 +1,5 @@
 import { DeleteRangeRequest } from '@quorate/protocol';
-import { Account, allAtOnce, Gate, HeldBytes } from '@quorate/sharing';
+import { Account, allAtOnce, Gate, HeldBytes } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import type { WorkSlice } from '../state/work-slice.ts';
 import { remove } from '../testdata/requests.ts';

@@ -1,5 +1,5 @@
 import type { DeleteRangeRequest } from '@quorate/protocol';
-import { type HeldBytes, limits, type Sharing } from '@quorate/sharing';
+import { type HeldBytes, limits, type Sharing } from '@quorate/scheduler';
 import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';

@@ -1,5 +1,5 @@
+import { VirtualClock } from '@quorate/ports/simulated';
 import { type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
-import { VirtualClock } from '@quorate/simulated-ports';
 import { beforeAll, expect, it } from 'vitest';
 import { encodeRangeResponse, encodeTxnResponse, rangeResponseParts } from '../result/encode-response.ts';
 import { compare, put, range, remove, txn } from '../testdata/requests.ts';

@@ -1,6 +1,6 @@
 import { knob } from '@quorate/ports';
-import { revisionKey } from '@quorate/protocol';
-import type { Account } from '@quorate/sharing';
+import { revisionKey } from '@quorate/protocol/conventions';
+import type { Account } from '@quorate/scheduler';
 import type { ChunkWriter } from '../result/chunk-writer.ts';
 import { rangeKvsTag } from '../result/packed-versions.ts';
 import type { StoreState } from '../state/store-state.ts';

@@ -1,7 +1,7 @@
 import { assert } from '@quorate/ports';
 import { KeyValue, type RangeRequest } from '@quorate/protocol';
-import { keyAfter } from '@quorate/protocol/internal';
-import type { Account, Slices } from '@quorate/sharing';
+import { keyAfter } from '@quorate/protocol/conventions';
+import type { Account, Slices } from '@quorate/scheduler';
 import { delimitedSize } from '../result/delimited.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';

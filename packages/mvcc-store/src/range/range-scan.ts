@@ -1,6 +1,6 @@
 import { knob } from '@quorate/ports';
 import { KeyValue, type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
-import { allAtOnce } from '@quorate/sharing';
+import { allAtOnce } from '@quorate/scheduler';
 import { PackedVersions } from '../result/packed-versions.ts';
 import type { RangeResult } from '../result/results.ts';
 import { encodeKeyOnly } from '../state/key-value.ts';

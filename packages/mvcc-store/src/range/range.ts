@@ -1,6 +1,6 @@
 import { knob } from '@quorate/ports';
 import type { RangeRequest } from '@quorate/protocol';
-import type { Account, HeldBytes, Reads, Slices } from '@quorate/sharing';
+import type { Account, HeldBytes, Reads, Slices } from '@quorate/scheduler';
 import type { RangeResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { hasFilters, isInKeyOrder, isReordered, isStreamable } from './range-order.ts';

@@ -1,4 +1,4 @@
-import type { HeldBytes, Slices } from '@quorate/sharing';
+import type { HeldBytes, Slices } from '@quorate/scheduler';
 import type { RangeResult } from '../result/results.ts';
 import { hold, requireSendable } from './answer-size.ts';
 import { type RangeScan, rangeSliceBytes, rangeSliceKeys, type TakeSorted } from './range-scan.ts';

@@ -1,5 +1,5 @@
 import type { RangeRequest } from '@quorate/protocol';
-import type { HeldBytes, Slices } from '@quorate/sharing';
+import type { HeldBytes, Slices } from '@quorate/scheduler';
 import { keyOf } from '../history/record-reader.ts';
 import { delimitedSize } from '../result/delimited.ts';
 import type { RangeResult } from '../result/results.ts';

@@ -1,7 +1,7 @@
 import { Database } from '@quorate/bbolt';
+import { SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import { type RangeRequest, SortOrder, SortTarget, type TxnRequest } from '@quorate/protocol';
-import { limits, Sharing } from '@quorate/sharing';
-import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
+import { limits, Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { encodeRangeResponse, encodeTxnResponse } from '../result/encode-response.ts';
 import { compare, put, range, remove, txn } from '../testdata/requests.ts';

@@ -1,5 +1,5 @@
 import { assert, type Clock, type Timer } from '@quorate/ports';
-import { type Account, type HeldBytes, type Holding, limits, type Sharing, type Slices } from '@quorate/sharing';
+import { type Account, type HeldBytes, type Holding, limits, type Sharing, type Slices } from '@quorate/scheduler';
 import { blockBytes, ChunkWriter } from '../result/chunk-writer.ts';
 import { type AnswerHeader, encodeRangeResponse, encodeTxnResponse, rangeFrame } from '../result/encode-response.ts';
 import type { StreamedResult } from '../result/results.ts';

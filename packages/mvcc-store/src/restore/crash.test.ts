@@ -1,6 +1,6 @@
 import { Database } from '@quorate/bbolt';
 import type { Random } from '@quorate/ports';
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { put, range, remove, txn } from '../testdata/requests.ts';
 import { openTestStore, printedSeed, settle, type TestStore } from '../testdata/test-store.ts';

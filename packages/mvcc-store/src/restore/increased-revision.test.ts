@@ -1,4 +1,4 @@
-import { revisionKey } from '@quorate/protocol';
+import { revisionKey } from '@quorate/protocol/conventions';
 import { describe, expect, it } from 'vitest';
 import { markScheduled } from '../compaction/past-compactions.ts';
 import { put, range, remove } from '../testdata/requests.ts';

@@ -1,9 +1,8 @@
 import type { Leaf, OpeningScan } from '@quorate/bbolt';
 import { crc32c } from '@quorate/crc32c';
 import { type Clock, recoveryAdvice } from '@quorate/ports';
-import { isRevisionKey, mainOf, revisionKeyBytes, subOf } from '@quorate/protocol';
-import { startRevisionMax } from '@quorate/protocol/internal';
-import { type Pace, Turns } from '@quorate/sharing';
+import { isRevisionKey, mainOf, revisionKeyBytes, startRevisionMax, subOf } from '@quorate/protocol/conventions';
+import { type Pace, Turns } from '@quorate/scheduler';
 import type { Backend } from '../backend/backend.ts';
 import { RecordCounts } from '../history/record-counts.ts';
 import { RecordReader, undecodable } from '../history/record-reader.ts';
@@ -21,11 +20,9 @@ export class RestoredKeys implements OpeningScan {
   readonly bucket = 'key';
   /** The newest revision; 1 if there are no records. */
   revision = 1;
-  /** @internal From this revision on, no record is missing. Compactions and other tools leave gaps. */
+  /** From this revision on, no record is missing. Compactions and other tools leave gaps. */
   gaplessFrom = 2;
-  /** @internal */
   readonly recordCounts: RecordCounts = new RecordCounts();
-  /** @internal */
   recordSum = 0;
   #sub = -1;
   readonly #leaseByKey = new ShardedMap<string, bigint>();
@@ -50,7 +47,7 @@ export class RestoredKeys implements OpeningScan {
     return new Map(this.leasedKeys());
   }
 
-  /** @internal The same without a copy. */
+  /** The same without a copy. */
   leasedKeys(): Iterable<[string, bigint]> {
     return this.#leaseByKey.entries();
   }

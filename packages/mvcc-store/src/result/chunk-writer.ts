@@ -1,4 +1,4 @@
-import { writeVarint } from '@quorate/protocol';
+import { writeVarint } from '@quorate/protocol/wire';
 
 export const blockBytes = 64 * 1024;
 

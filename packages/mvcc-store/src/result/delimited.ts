@@ -1,4 +1,4 @@
-import { copyBytes, varintSize, writeVarint } from '@quorate/protocol';
+import { copyBytes, varintSize, writeVarint } from '@quorate/protocol/wire';
 
 /** What `length` bytes take as a field of a message. */
 export function delimitedSize(length: number): number {

@@ -1,6 +1,7 @@
 import { knob } from '@quorate/ports';
-import { ResponseHeader, varintSize, writeVarint } from '@quorate/protocol';
-import { allAtOnce, type Slices } from '@quorate/sharing';
+import { ResponseHeader } from '@quorate/protocol';
+import { varintSize, writeVarint } from '@quorate/protocol/wire';
+import { allAtOnce, type Slices } from '@quorate/scheduler';
 import { allocateAnswer } from './allocate-answer.ts';
 import { delimitedParts, delimitedSize, writeDelimited } from './delimited.ts';
 import { PackedVersions } from './packed-versions.ts';

@@ -1,5 +1,5 @@
 import { knob } from '@quorate/ports';
-import { varintSize, writeVarint } from '@quorate/protocol';
+import { varintSize, writeVarint } from '@quorate/protocol/wire';
 import { allocateAnswer } from './allocate-answer.ts';
 import { delimitedSize, writeDelimited } from './delimited.ts';
 

@@ -1,5 +1,5 @@
 import { emptyBytes, KeyValue } from '@quorate/protocol';
-import { slabAllocator } from '@quorate/protocol/internal';
+import { slabAllocator } from '@quorate/protocol/wire';
 import { allocateAnswer } from '../result/allocate-answer.ts';
 
 /** Reused for every encoding, to avoid allocations. */

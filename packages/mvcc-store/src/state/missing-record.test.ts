@@ -1,6 +1,7 @@
-import { revisionKey, SortOrder } from '@quorate/protocol';
-import { Sharing } from '@quorate/sharing';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
+import { SortOrder } from '@quorate/protocol';
+import { revisionKey } from '@quorate/protocol/conventions';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { StreamedResponse } from '../range/streamed-response.ts';
 import { Listener } from '../testdata/listener.ts';

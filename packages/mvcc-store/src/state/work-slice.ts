@@ -1,5 +1,5 @@
 import { knob } from '@quorate/ports';
-import { keyAfter } from '@quorate/protocol/internal';
+import { keyAfter } from '@quorate/protocol/conventions';
 import { visibleBytes } from '../tree-index/visible-bytes.ts';
 import type { StoreState } from './store-state.ts';
 

@@ -1,6 +1,6 @@
 import { knob, silentLogger } from '@quorate/ports';
-import { readCompactMarks } from '@quorate/protocol/internal';
-import type { Pace, Slices, Turns } from '@quorate/sharing';
+import { readCompactMarks } from '@quorate/protocol/conventions';
+import type { Pace, Slices, Turns } from '@quorate/scheduler';
 import { Compactor } from '../compaction/compactor.ts';
 import { checkRevision, type RestoredKeys } from '../restore/restored-keys.ts';
 import { StoreState } from '../state/store-state.ts';

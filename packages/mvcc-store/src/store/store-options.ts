@@ -1,5 +1,5 @@
 import type { Clock, Failpoints, Logger } from '@quorate/ports';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import type { Backend } from '../backend/backend.ts';
 
 /**

@@ -1,13 +1,7 @@
 import { Listeners } from '@quorate/ports';
-import {
-  type DeleteRangeRequest,
-  type PutRequest,
-  type RangeRequest,
-  type RequestOp,
-  revisionKey,
-  type TxnRequest,
-} from '@quorate/protocol';
-import { type Account, allAtOnce, type HeldBytes, Sharing, type Slices } from '@quorate/sharing';
+import type { DeleteRangeRequest, PutRequest, RangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
+import { revisionKey } from '@quorate/protocol/conventions';
+import { type Account, allAtOnce, type HeldBytes, Sharing, type Slices } from '@quorate/scheduler';
 import type { Backend } from '../backend/backend.ts';
 import type { Compactor } from '../compaction/compactor.ts';
 import type { CompactionHash } from '../compaction/past-compactions.ts';
@@ -196,8 +190,6 @@ export class Store {
   /**
    * Runs a txn without the cost of slices if it is a put under one condition that holds, as nearly all of Kubernetes'
    * are. Returns undefined for any other, without effect.
-   *
-   * @internal
    */
   guardedPut(request: TxnRequest): TxnResult | undefined {
     return this.#writes.guardedPut(request);
@@ -250,7 +242,7 @@ export class Store {
     return allAtOnce(checkWrite(this.#state, { case: 'requestDeleteRange', value: request }, this.sharing));
   }
 
-  /** @internal Makes either check in slices. Only a long one returns a promise, and is charged to `account`. */
+  /** Makes either check in slices. Only a long one returns a promise, and is charged to `account`. */
   checkWrite(request: RequestOp['request'], account?: Account): number | Promise<number> {
     const slices = checkWrite(this.#state, request, this.sharing);
     const { done, value } = slices.next();
@@ -286,8 +278,6 @@ export class Store {
   /**
    * Moves on to a higher revision and compacts the history there, as a restore with `--bump-revision` and
    * `--mark-compacted` does. For listeners it is a switch to another database.
-   *
-   * @internal
    */
   raise(revision: number): void {
     writeEmptyRecord(this.#state, revision);

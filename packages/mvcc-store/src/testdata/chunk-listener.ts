@@ -1,4 +1,5 @@
-import { type PackedEvents, cursor, readLength, type StreamedEvents, unpackEvents } from '@quorate/protocol';
+import { type PackedEvents, type StreamedEvents, unpackEvents } from '@quorate/protocol/conventions';
+import { cursor, readLength } from '@quorate/protocol/wire';
 import { Listener } from './listener.ts';
 
 /** A stream that takes streamed events too, one chunk at each `takeChunk`. */

@@ -1,4 +1,5 @@
-import { Event, EventType, KeyValue, type WatcherOptions, type WatchSink, type WatchSource } from '@quorate/protocol';
+import { Event, EventType, KeyValue } from '@quorate/protocol';
+import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol/conventions';
 import type { WatchHub } from '../watch/watch-hub.ts';
 import { bytes, text } from './test-store.ts';
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { SeededRandom } from '@quorate/simulated-ports';
+import { SeededRandom } from '@quorate/ports/simulated';
 import { RandomRequests } from './random-requests.ts';
 
 /** Seed of the recorded requests. After a change to the generator, run `record.ts` again. */

@@ -1,5 +1,5 @@
 import { Database } from '@quorate/bbolt';
-import { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { Backend } from '../backend/backend.ts';
 import { Store } from '../store/store.ts';
 import type { LeaseKeeper, StoreOptions } from '../store/store-options.ts';

@@ -1,5 +1,5 @@
 import { turnKnobs } from '@quorate/ports';
-import { SeededRandom } from '@quorate/simulated-ports';
+import { SeededRandom } from '@quorate/ports/simulated';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { IndexBuilder } from './index-builder.ts';
 import { KeyEntries } from './key-entries.ts';

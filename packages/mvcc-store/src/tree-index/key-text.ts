@@ -1,5 +1,5 @@
 import { isOpenEnd } from '@quorate/protocol';
-import { keyAfter } from '@quorate/protocol/internal';
+import { keyAfter } from '@quorate/protocol/conventions';
 
 const { latin1Slice } = Buffer.prototype as unknown as {
   latin1Slice(this: Uint8Array, start: number, end: number): string;

@@ -1,5 +1,5 @@
 import { assert, knob } from '@quorate/ports';
-import { keyAfter } from '@quorate/protocol/internal';
+import { keyAfter } from '@quorate/protocol/conventions';
 import type { KeptRevisions } from './kept-revisions.ts';
 import { KeyEntries } from './key-entries.ts';
 import { KeyHints } from './key-hints.ts';

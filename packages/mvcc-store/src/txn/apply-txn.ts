@@ -1,6 +1,6 @@
 import { assert } from '@quorate/ports';
 import type { Compare, RangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
-import type { HeldBytes, Slices } from '@quorate/sharing';
+import type { HeldBytes, Slices } from '@quorate/scheduler';
 import { requireSendable } from '../range/answer-size.ts';
 import { isStreamable } from '../range/range-order.ts';
 import { RangeScan, rangeSliceBytes, rangeSliceKeys, requireKnownOrder } from '../range/range-scan.ts';

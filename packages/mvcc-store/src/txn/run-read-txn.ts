@@ -1,5 +1,5 @@
 import type { TxnRequest } from '@quorate/protocol';
-import type { HeldBytes, Slices } from '@quorate/sharing';
+import type { HeldBytes, Slices } from '@quorate/scheduler';
 import type { StreamContext } from '../range/streamed-response.ts';
 import type { StreamedResult, TxnResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';

@@ -1,14 +1,6 @@
-import {
-  DeleteRangeRequest,
-  isTombstoneKey,
-  type KeyUsage,
-  KeyValue,
-  mainOf,
-  PutRequest,
-  prefixEnd,
-} from '@quorate/protocol';
-import { prefixLength } from '@quorate/protocol/internal';
-import { largeValueSizes } from '@quorate/simulated-ports';
+import { largeValueSizes } from '@quorate/ports/simulated';
+import { DeleteRangeRequest, type KeyUsage, KeyValue, PutRequest, prefixEnd } from '@quorate/protocol';
+import { isTombstoneKey, mainOf, prefixLength } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import type { Store } from '../store/store.ts';
 import { bytes, openTestStore, printedSeed, settle, text } from '../testdata/test-store.ts';

@@ -1,5 +1,5 @@
 import type { KeyUsage } from '@quorate/protocol';
-import { prefixLength, startsWith } from '@quorate/protocol/internal';
+import { prefixLength, startsWith } from '@quorate/protocol/conventions';
 import type { KeyEntries } from '../tree-index/key-entries.ts';
 import { Largest, Tally } from './tally.ts';
 

@@ -1,4 +1,4 @@
-import { startsWith } from '@quorate/protocol/internal';
+import { startsWith } from '@quorate/protocol/conventions';
 import type { KeyEntries } from '../tree-index/key-entries.ts';
 import type { IndexMeters, TreeIndex } from '../tree-index/tree-index.ts';
 import { storedBytes, storedBytesAt } from './stored-bytes.ts';

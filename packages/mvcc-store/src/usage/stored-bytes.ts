@@ -1,4 +1,4 @@
-import { revisionKeyBytes } from '@quorate/protocol';
+import { revisionKeyBytes } from '@quorate/protocol/conventions';
 import type { KeyEntries } from '../tree-index/key-entries.ts';
 
 /** What a record takes in a page besides its encoded version: its revision, and an element header of 16 bytes. */

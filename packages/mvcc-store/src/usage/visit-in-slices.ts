@@ -1,6 +1,6 @@
 import { knob } from '@quorate/ports';
 import { isOpenEnd, prefixEnd } from '@quorate/protocol';
-import { keyAfter } from '@quorate/protocol/internal';
+import { keyAfter } from '@quorate/protocol/conventions';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
 
 /** A slice takes less than a millisecond, and its entries fit in the processor's cache. */

@@ -1,5 +1,5 @@
 import { type Clock, knob } from '@quorate/ports';
-import { limits } from '@quorate/sharing';
+import { limits } from '@quorate/scheduler';
 import { keyTextOf } from '../history/record-reader.ts';
 import { stateOf } from '../state/store-state.ts';
 import type { Store } from '../store/store.ts';

@@ -1,13 +1,6 @@
 import { knob } from '@quorate/ports';
-import {
-  delimitedSize,
-  type PackedEvents,
-  tagOf,
-  unpackEvents,
-  wireType,
-  writeBytes,
-  writeVarint,
-} from '@quorate/protocol';
+import { type PackedEvents, unpackEvents } from '@quorate/protocol/conventions';
+import { delimitedSize, tagOf, wireType, writeBytes, writeVarint } from '@quorate/protocol/wire';
 import type { HeldRevision } from './held-revision.ts';
 import type { WatchEvent } from './watch-event.ts';
 

@@ -1,5 +1,5 @@
 import { assert, type Clock, knob, mark } from '@quorate/ports';
-import { limits } from '@quorate/sharing';
+import { limits } from '@quorate/scheduler';
 import type { Store } from '../store/store.ts';
 import type { Delivery, Overflow } from './event-pack.ts';
 import { HeldRevision } from './held-revision.ts';

@@ -1,5 +1,5 @@
 import type { Clock, Timer } from '@quorate/ports';
-import { limits } from '@quorate/sharing';
+import { limits } from '@quorate/scheduler';
 import { type StoreState, stateOf } from '../state/store-state.ts';
 import type { Store } from '../store/store.ts';
 import { StoreError } from '../store-error.ts';

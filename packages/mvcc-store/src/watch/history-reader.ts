@@ -1,5 +1,5 @@
 import { type Clock, knob, mark } from '@quorate/ports';
-import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol';
+import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol/conventions';
 import { keyOf, keyTextOf } from '../history/record-reader.ts';
 import { encodeDeleted } from '../state/key-value.ts';
 import { type StoreState, stateOf } from '../state/store-state.ts';

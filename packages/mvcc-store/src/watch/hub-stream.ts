@@ -1,5 +1,5 @@
 import { assert, mark } from '@quorate/ports';
-import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol';
+import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol/conventions';
 import type { Delivery } from './event-pack.ts';
 import { ReadingSpeed } from './reading-speed.ts';
 import { type DeliveryContext, StreamedDelivery } from './streamed-delivery.ts';

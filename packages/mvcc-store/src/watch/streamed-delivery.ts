@@ -1,6 +1,6 @@
 import { assert, type Clock, knob, mark } from '@quorate/ports';
-import type { StreamedEvents } from '@quorate/protocol';
-import type { Account, Holding, Sharing, Slices } from '@quorate/sharing';
+import type { StreamedEvents } from '@quorate/protocol/conventions';
+import type { Account, Holding, Sharing, Slices } from '@quorate/scheduler';
 import { keyTextOf } from '../history/record-reader.ts';
 import type { Store } from '../store/store.ts';
 import { StoreError } from '../store-error.ts';

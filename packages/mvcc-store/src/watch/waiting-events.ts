@@ -1,5 +1,5 @@
 import { type Clock, mark } from '@quorate/ports';
-import { Account, type Holding, limits, type Sharing } from '@quorate/sharing';
+import { Account, type Holding, limits, type Sharing } from '@quorate/scheduler';
 
 /** Keeps events in memory for a client. */
 export interface Keeper {

@@ -1,6 +1,6 @@
 import { Database } from '@quorate/bbolt';
-import { revisionKey } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
+import { revisionKey } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import { Listener } from '../testdata/listener.ts';
 import { put } from '../testdata/requests.ts';

@@ -1,4 +1,4 @@
-import { type PackedEvents, unpackEvents } from '@quorate/protocol';
+import { type PackedEvents, unpackEvents } from '@quorate/protocol/conventions';
 import { beforeEach, expect, it } from 'vitest';
 import type { Store } from '../store/store.ts';
 import { Listener, showEvent } from '../testdata/listener.ts';

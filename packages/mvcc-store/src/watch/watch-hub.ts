@@ -1,6 +1,6 @@
 import { type Clock, knob } from '@quorate/ports';
-import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol';
-import { Account, limits } from '@quorate/sharing';
+import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol/conventions';
+import { Account, limits } from '@quorate/scheduler';
 import type { Store } from '../store/store.ts';
 import { HistorySection, sectionShareMin } from './catch-up.ts';
 import { isDamage } from './history-reader.ts';
@@ -153,11 +153,7 @@ export class WatchHub {
     this.#publisher.flush(Number.POSITIVE_INFINITY);
   }
 
-  /**
-   * The same, but leaves what is too much for one turn to the next ones.
-   *
-   * @internal
-   */
+  /** The same, but leaves what is too much for one turn to the next ones. */
   beginFlush(): void {
     this.#publisher.flush();
   }
@@ -165,8 +161,6 @@ export class WatchHub {
   /**
    * Undefined if more may be written now; otherwise resolves when it may. Writes are safe at any time, but a writer
    * that never waits makes watchers lag, and holds up compactions.
-   *
-   * @internal
    */
   room(): Promise<void> | undefined {
     return this.#publisher.room();

@@ -1,7 +1,7 @@
 import { Database } from '@quorate/bbolt';
 import { turnKnobs } from '@quorate/ports';
-import { limits } from '@quorate/sharing';
-import { type SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { type SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
+import { limits } from '@quorate/scheduler';
 import { afterEach, expect, it } from 'vitest';
 import { ChunkListener } from '../testdata/chunk-listener.ts';
 import { put, remove, txn } from '../testdata/requests.ts';

@@ -1,7 +1,7 @@
 import { Database } from '@quorate/bbolt';
 import { turnKnobs } from '@quorate/ports';
-import { Account, limits, Sharing } from '@quorate/sharing';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
+import { Account, limits, Sharing } from '@quorate/scheduler';
 import { afterEach, expect, it } from 'vitest';
 import { Backend } from '../backend/backend.ts';
 import type { StoreOptions } from '../store/store-options.ts';

@@ -1,4 +1,4 @@
-import type { WatcherOptions, WatchSink } from '@quorate/protocol';
+import type { WatcherOptions, WatchSink } from '@quorate/protocol/conventions';
 import { keyText, rangeEndOf } from '../tree-index/key-text.ts';
 import { type Delivery, EventPack, type Overflow } from './event-pack.ts';
 import type { ReadingSpeed } from './reading-speed.ts';

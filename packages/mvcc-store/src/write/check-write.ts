@@ -1,5 +1,5 @@
 import type { RequestOp } from '@quorate/protocol';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import { requireSendableDeletion } from '../range/answer-size.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { type StoreSlices, WorkSlice } from '../state/work-slice.ts';

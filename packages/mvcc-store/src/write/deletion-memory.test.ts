@@ -1,5 +1,5 @@
-import { Sharing } from '@quorate/sharing';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { put, remove, txn } from '../testdata/requests.ts';
 import { openTestStore } from '../testdata/test-store.ts';

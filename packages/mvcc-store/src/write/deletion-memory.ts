@@ -1,5 +1,5 @@
 import type { DeleteRangeRequest, RequestOp } from '@quorate/protocol';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import type { StoreState } from '../state/store-state.ts';
 import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';

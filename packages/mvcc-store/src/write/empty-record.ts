@@ -1,6 +1,7 @@
 import { crc32c } from '@quorate/crc32c';
 import { assert } from '@quorate/ports';
-import { emptyBytes, revisionKey } from '@quorate/protocol';
+import { emptyBytes } from '@quorate/protocol';
+import { revisionKey } from '@quorate/protocol/conventions';
 import { recordCostBytes } from '../hash/range-hashes.ts';
 import type { StoreState } from '../state/store-state.ts';
 

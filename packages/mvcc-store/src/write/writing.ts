@@ -1,6 +1,7 @@
 import { crc32c } from '@quorate/crc32c';
 import { knob } from '@quorate/ports';
-import { KeyValue, revisionKey, tombstoneKey } from '@quorate/protocol';
+import { KeyValue } from '@quorate/protocol';
+import { revisionKey, tombstoneKey } from '@quorate/protocol/conventions';
 import { recordCostBytes } from '../hash/range-hashes.ts';
 import { encodeDeleted, encodeTombstone, encodeVersion, passingMemory } from '../state/key-value.ts';
 import type { StoreState } from '../state/store-state.ts';

@@ -6,11 +6,11 @@ import {
   EntryType,
   EntryTypeTable,
   type HardState,
-  hexId,
   MessageTypeTable,
   type RaftMessage,
   type RaftSnapshot,
 } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { confChangeOf } from '../confchange/conf-change.ts';
 import { localAppendThread, localApplyThread, none } from '../message/message.ts';
 import { quote } from './quote.ts';

@@ -6,7 +6,7 @@ import {
   setProposalId,
   setStanding,
   standingIn,
-} from '@quorate/protocol/internal';
+} from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import { entry, Group, message } from '../testing/group.ts';
 

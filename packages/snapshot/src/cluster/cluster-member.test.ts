@@ -1,4 +1,4 @@
-import { hexId } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import { clusterIdFromMemberIds, memberIdFromPeerUrls } from './cluster-member.ts';
 

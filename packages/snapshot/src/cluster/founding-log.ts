@@ -1,4 +1,5 @@
-import { type Entry, foundingEntries, foundingTerm, type HardState } from '@quorate/protocol';
+import type { Entry, HardState } from '@quorate/protocol';
+import { foundingEntries, foundingTerm } from '@quorate/protocol/conventions';
 import type { ClusterMember } from './cluster-member.ts';
 import { encodeMember } from './member-json.ts';
 

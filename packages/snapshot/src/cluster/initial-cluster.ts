@@ -1,5 +1,4 @@
-import { splitList, splitNamedList } from '@quorate/ports';
-import { checkUrl, portMax } from '@quorate/ports/internal';
+import { checkUrl, portMax, splitList, splitNamedList } from '@quorate/go-text';
 import { SnapshotError } from '../snapshot-error.ts';
 import { type ClusterMember, clusterMember, memberIdFromPeerUrls } from './cluster-member.ts';
 

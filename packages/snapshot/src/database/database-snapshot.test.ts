@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { Database } from '@quorate/bbolt';
 import type { Clock } from '@quorate/ports';
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { makeSmallDatabase } from '../testdata/small-database.ts';
 import { verifyDatabaseSnapshot } from './copy-database.ts';

@@ -1,8 +1,9 @@
 import { Database, type ReadTransaction } from '@quorate/bbolt';
 import { crc32c } from '@quorate/crc32c';
 import type { Clock, Disk } from '@quorate/ports';
-import { isTombstoneKey, KeyValue, mainOf } from '@quorate/protocol';
-import { Turns } from '@quorate/sharing';
+import { KeyValue } from '@quorate/protocol';
+import { isTombstoneKey, mainOf } from '@quorate/protocol/conventions';
+import { Turns } from '@quorate/scheduler';
 import { SnapshotError } from '../snapshot-error.ts';
 import type { Progress } from './save-snapshot.ts';
 

@@ -1,7 +1,8 @@
 import { Database, type WriteTransaction } from '@quorate/bbolt';
 import { NodeClock } from '@quorate/node-ports';
-import { KeyValue, LeaseRecord, revisionKey, WalMetadata } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
+import { KeyValue, LeaseRecord, WalMetadata } from '@quorate/protocol';
+import { revisionKey } from '@quorate/protocol/conventions';
 import { readWal } from '@quorate/wal';
 import { expect, it } from 'vitest';
 import { decodeLogIdentity, encodeLogIdentity } from '../cluster/log-identity.ts';

@@ -1,8 +1,8 @@
 import { createHash, type Hash } from 'node:crypto';
 import type { ReadTransaction } from '@quorate/bbolt';
 import { crc32c } from '@quorate/crc32c';
-import { isTombstoneKey, KeyValue, LeaseRecord, mainOf } from '@quorate/protocol';
-import { readCompactMarks } from '@quorate/protocol/internal';
+import { KeyValue, LeaseRecord } from '@quorate/protocol';
+import { isTombstoneKey, mainOf, readCompactMarks } from '@quorate/protocol/conventions';
 
 /** Bytes hashed between two pauses: a few milliseconds of work. */
 const sliceBytes = 512 * 1024;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { shellWord } from '@quorate/ports/internal';
-import { hexId } from '@quorate/protocol';
+import { shellWord } from '@quorate/go-text';
+import { hexId } from '@quorate/protocol/conventions';
 import { type ClusterMember, clusterMember, memberIdFromPeerUrls } from '../cluster/cluster-member.ts';
 import { findLocalMember, parseInitialCluster, parsePeerUrls } from '../cluster/initial-cluster.ts';
 import { SnapshotError } from '../snapshot-error.ts';

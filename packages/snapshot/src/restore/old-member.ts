@@ -1,8 +1,8 @@
 import { Database, DatabaseError } from '@quorate/bbolt';
+import { shellWord } from '@quorate/go-text';
 import { type Disk, DiskError, type DiskFile } from '@quorate/ports';
-import { shellWord } from '@quorate/ports/internal';
-import { restoredRevisionMax } from '@quorate/protocol/internal';
-import { lockName, metadataOf } from '@quorate/wal/internal';
+import { restoredRevisionMax } from '@quorate/protocol/conventions';
+import { lockName, metadataOf } from '@quorate/wal/segments';
 import { decodeLogIdentity } from '../cluster/log-identity.ts';
 import { SnapshotError } from '../snapshot-error.ts';
 import { readRestoreMarker } from './restore-marker.ts';

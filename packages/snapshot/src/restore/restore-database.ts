@@ -1,6 +1,7 @@
 import { Database, type ReadTransaction, type WriteTransaction } from '@quorate/bbolt';
 import { parentOf } from '@quorate/ports';
-import { ConfState, hexId } from '@quorate/protocol';
+import { ConfState } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { ClusterMember } from '../cluster/cluster-member.ts';
 import { encodeConfState } from '../cluster/conf-state-json.ts';
 import { encodeMember } from '../cluster/member-json.ts';

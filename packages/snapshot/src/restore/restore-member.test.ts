@@ -1,8 +1,8 @@
 import { Database } from '@quorate/bbolt';
-import { ConfState, hexId, revisionKey } from '@quorate/protocol';
-import { revisionAfterRestore } from '@quorate/protocol/internal';
-import { SimulatedDisk } from '@quorate/simulated-ports';
-import { metadataOf } from '@quorate/wal/internal';
+import { SimulatedDisk } from '@quorate/ports/simulated';
+import { ConfState } from '@quorate/protocol';
+import { hexId, revisionAfterRestore, revisionKey } from '@quorate/protocol/conventions';
+import { metadataOf } from '@quorate/wal/segments';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type ClusterMember, clusterMember } from '../cluster/cluster-member.ts';
 import { encodeConfState } from '../cluster/conf-state-json.ts';

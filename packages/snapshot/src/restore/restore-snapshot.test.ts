@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { ConfChange } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
 import { readWal, Wal } from '@quorate/wal';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { databaseSnapshotStatus } from '../database/snapshot-status.ts';

@@ -1,13 +1,14 @@
 import type { ReadTransaction, WriteTransaction } from '@quorate/bbolt';
-import { mainOf, revisionKey } from '@quorate/protocol';
 import {
   clockedRevisionMin,
+  mainOf,
   readCompactMarks,
   restoredRevisionMax,
   revisionAfterRestore,
   revisionJump,
+  revisionKey,
   scheduledCompactionKey,
-} from '@quorate/protocol/internal';
+} from '@quorate/protocol/conventions';
 import { SnapshotError } from '../snapshot-error.ts';
 import type { NewMemberOptions } from './restore-options.ts';
 

@@ -1,5 +1,5 @@
 import type { ReadTransaction, WriteTransaction } from '@quorate/bbolt';
-import { hexId } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { type ClusterMember, isStarted } from '../cluster/cluster-member.ts';
 import { decodeConfState } from '../cluster/conf-state-json.ts';
 import { decodeMember } from '../cluster/member-json.ts';

@@ -1,5 +1,5 @@
-import { type DamagedFile, endOfKeys, type TreeRoot, textOfBytes } from '@quorate/bbolt/internal';
-import { readCompactMarks } from '@quorate/protocol/internal';
+import { type DamagedFile, endOfKeys, type TreeRoot, bucketNameText as textOfBytes } from '@quorate/bbolt/pages';
+import { readCompactMarks } from '@quorate/protocol/conventions';
 import { compareText, type KeyRange, KeyRanges } from './key-ranges.ts';
 
 /** What is left of a small bucket. */

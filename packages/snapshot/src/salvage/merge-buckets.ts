@@ -1,4 +1,4 @@
-import { endOfKeys } from '@quorate/bbolt/internal';
+import { endOfKeys } from '@quorate/bbolt/pages';
 import { type Commit, readBucket } from './find-commits.ts';
 import { type KeyRange, KeyRanges } from './key-ranges.ts';
 import { bytesOf } from './read-history.ts';

@@ -1,5 +1,5 @@
-import { endOfKeys } from '@quorate/bbolt/internal';
-import { mainOf, subOf } from '@quorate/protocol';
+import { endOfKeys } from '@quorate/bbolt/pages';
+import { mainOf, subOf } from '@quorate/protocol/conventions';
 import { compareText, greater, type KeyRange, KeyRanges } from './key-ranges.ts';
 import { bytesOf, type FoundRecord, type History, positionOf } from './read-history.ts';
 import type { SalvageFinding, SalvageReport } from './salvage-report.ts';

@@ -5,10 +5,11 @@ import {
   type Page,
   type PageReference,
   type Piece,
-  textOfBytes,
-} from '@quorate/bbolt/internal';
+  bucketNameText as textOfBytes,
+} from '@quorate/bbolt/pages';
 import { crc32c } from '@quorate/crc32c';
-import { isRevisionKey, isTombstoneKey, KeyValue, mainOf, revisionKey, revisionKeyBytes } from '@quorate/protocol';
+import { KeyValue } from '@quorate/protocol';
+import { isRevisionKey, isTombstoneKey, mainOf, revisionKey, revisionKeyBytes } from '@quorate/protocol/conventions';
 import type { Commit } from './find-commits.ts';
 import { greater, type KeyRange, KeyRanges } from './key-ranges.ts';
 

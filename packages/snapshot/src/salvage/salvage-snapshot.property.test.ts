@@ -1,7 +1,12 @@
 import { Database, type WriteTransaction } from '@quorate/bbolt';
-import { KeyValue, revisionKey, tombstoneKey } from '@quorate/protocol';
-import { finishedCompactionKey, scheduledCompactionKey } from '@quorate/protocol/internal';
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
+import { KeyValue } from '@quorate/protocol';
+import {
+  finishedCompactionKey,
+  revisionKey,
+  scheduledCompactionKey,
+  tombstoneKey,
+} from '@quorate/protocol/conventions';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { verifyDatabaseSnapshot } from '../database/copy-database.ts';

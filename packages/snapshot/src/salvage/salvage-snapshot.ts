@@ -1,8 +1,7 @@
 import { Database } from '@quorate/bbolt';
-import { DamagedFile, endOfKeys, type Page } from '@quorate/bbolt/internal';
+import { DamagedFile, endOfKeys, type Page } from '@quorate/bbolt/pages';
 import type { Disk } from '@quorate/ports';
-import { revisionKey } from '@quorate/protocol';
-import { finishedCompactionKey, scheduledCompactionKey } from '@quorate/protocol/internal';
+import { finishedCompactionKey, revisionKey, scheduledCompactionKey } from '@quorate/protocol/conventions';
 import { saveDatabaseSnapshot } from '../database/save-snapshot.ts';
 import { snapshotBlobs } from '../database/snapshot-blobs.ts';
 import { SnapshotError } from '../snapshot-error.ts';

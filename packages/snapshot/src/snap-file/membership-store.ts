@@ -1,4 +1,4 @@
-import { hexId } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { type ClusterMember, clusterMember } from '../cluster/cluster-member.ts';
 import {
   decodeAttributesJson,

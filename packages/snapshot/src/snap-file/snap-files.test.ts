@@ -1,5 +1,5 @@
+import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import { ConfState, RaftSnapshot } from '@quorate/protocol';
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
 import { beforeEach, expect, it } from 'vitest';
 import { loadNewestSnapFile, purgeSnapFiles, readSnapFile, saveSnapFile } from './snap-files.ts';
 

@@ -1,6 +1,7 @@
 import { crc32c } from '@quorate/crc32c';
 import type { Disk, Histogram } from '@quorate/ports';
-import { hex16, parseHexPair, RaftSnapshot, SnapshotFile } from '@quorate/protocol';
+import { RaftSnapshot, SnapshotFile } from '@quorate/protocol';
+import { hex16, parseHexPair } from '@quorate/protocol/conventions';
 import { readFile, type SaveMeasures, writeDurably } from '../database/files.ts';
 import { SnapshotError } from '../snapshot-error.ts';
 

@@ -1,6 +1,7 @@
 import { Database } from '@quorate/bbolt';
 import type { Disk } from '@quorate/ports';
-import { KeyValue, revisionKey } from '@quorate/protocol';
+import { KeyValue } from '@quorate/protocol';
+import { revisionKey } from '@quorate/protocol/conventions';
 
 const text = (words: string): Uint8Array => new TextEncoder().encode(words);
 

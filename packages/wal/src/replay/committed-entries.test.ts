@@ -1,5 +1,5 @@
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { Entry } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { Wal } from '../wal.ts';
 import { committedEntries } from './committed-entries.ts';

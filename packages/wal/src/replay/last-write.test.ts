@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
+import { SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readWal, validSnapshotRecords, Wal } from '../index.ts';
 import { directory, metadata, origin, someEntries } from '../testdata/history.ts';

@@ -1,4 +1,4 @@
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { describe, expect, it } from 'vitest';
 import { readWal, Wal } from '../index.ts';
 import { directory, metadata, origin, someEntries } from '../testdata/history.ts';

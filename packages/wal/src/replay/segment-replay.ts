@@ -1,6 +1,6 @@
 import { crc32c } from '@quorate/crc32c';
 import type { Disk } from '@quorate/ports';
-import { hex16 } from '@quorate/protocol';
+import { hex16 } from '@quorate/protocol/conventions';
 import { type ReadOutcome, RecordReader, walWindowBytes } from '../record/record-reader.ts';
 import { frameBytes, RecordType, WriteMark } from '../record/record-type.ts';
 import type { LogFiles, SegmentPath } from '../segment/segment-list.ts';

@@ -1,5 +1,5 @@
 import { type Disk, DiskError, recoveryAdvice } from '@quorate/ports';
-import { hex16, parseHexPair } from '@quorate/protocol';
+import { hex16, parseHexPair } from '@quorate/protocol/conventions';
 import { WalError } from '../wal-error.ts';
 import { type Provenance, provenanceOf, readSyncedEnd, type SyncedEnd } from './synced-end.ts';
 

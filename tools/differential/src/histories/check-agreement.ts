@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { hexId, services } from '@quorate/protocol';
+import { services } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { type Cluster, Fault } from './cluster.ts';
 import type { ListedMember, Machine } from './machine.ts';
 import { type Program, runTool } from './programs.ts';

@@ -1,4 +1,4 @@
-import { SeededRandom } from '@quorate/simulated-ports';
+import { SeededRandom } from '@quorate/ports/simulated';
 import { Chooser } from '../requests/chooser.ts';
 import { pickSome } from './events.ts';
 

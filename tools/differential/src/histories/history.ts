@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { SeededRandom } from '@quorate/ports/simulated';
 import { DowngradeAction, services } from '@quorate/protocol';
-import { SeededRandom } from '@quorate/simulated-ports';
 import { Chooser } from '../requests/chooser.ts';
 import { checkAgreement, checkDoctor, checkLogs, renewLeases } from './check-agreement.ts';
 import { checkMajority } from './check-quorums.ts';

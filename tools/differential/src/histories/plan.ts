@@ -1,5 +1,5 @@
+import { SeededRandom } from '@quorate/ports/simulated';
 import type { EtcdRelease } from '@quorate/real-etcd';
-import { SeededRandom } from '@quorate/simulated-ports';
 import { Chooser } from '../requests/chooser.ts';
 
 /** The ways of `docs/coming-from-etcd.md`. Each leads in both directions. */

@@ -9,12 +9,11 @@ import {
   isOpenEnd,
   type MethodDescriptor,
   PermissionType,
-  parseVersion,
   type RequestOp,
   services,
   type TxnRequest,
 } from '@quorate/protocol';
-import { isUnsafeThrough, type UnsafeWrite, wantedEtcd } from '@quorate/protocol/internal';
+import { isUnsafeThrough, parseVersion, type UnsafeWrite, wantedEtcd } from '@quorate/protocol/conventions';
 import { named } from '../compare/difference.ts';
 import { Chooser } from '../requests/chooser.ts';
 import type { KnownState } from '../requests/known-state.ts';

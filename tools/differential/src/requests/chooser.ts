@@ -1,4 +1,4 @@
-import { SeededRandom } from '@quorate/simulated-ports';
+import { SeededRandom } from '@quorate/ports/simulated';
 
 /** Makes random choices that depend only on a seed. */
 export class Chooser {

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { compressionAlgorithms } from '@grpc/grpc-js';
-import { etcdVersion, PutRequest, RangeRequest, services } from '@quorate/protocol';
+import { PutRequest, RangeRequest, services } from '@quorate/protocol';
+import { etcdVersion } from '@quorate/protocol/conventions';
 import { freePort } from '@quorate/real-etcd';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { callUnary, openChannel } from '../client/unary-call.ts';

@@ -7,7 +7,7 @@ import { request } from 'node:https';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { promisify } from 'node:util';
-import { createCertificate } from '@quorate/certificates';
+import { createCertificate } from '@quorate/go-net';
 import { MemberProcess } from '../process/member-process.ts';
 import { TlsFiles } from '../process/tls-files.ts';
 import { bareEnvironment } from '../programs/bare-environment.ts';

@@ -1,6 +1,6 @@
 import { type Client, Metadata } from '@grpc/grpc-js';
 import { type MethodDescriptor, statusCodeNames } from '@quorate/protocol';
-import { rowOf } from '@quorate/protocol/internal';
+import { rowOf } from '@quorate/protocol/conventions';
 
 /** The name of a status, its text, and the first response. A watch that is cancelled has the status in its reason. */
 export interface Outcome {

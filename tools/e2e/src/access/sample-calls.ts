@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { AlarmAction, AlarmType, type MethodDescriptor, methods, services } from '@quorate/protocol';
-import { type MethodRow, rowFor, rowOf } from '@quorate/protocol/internal';
+import { type MethodRow, rowFor, rowOf } from '@quorate/protocol/conventions';
 
 /** A request that can be repeated, and that needs rights on `red/` if it needs any on keys. */
 export interface SampleCall {

@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { freeBytesIn } from '@quorate/node-ports';
+import { freeBytesIn } from '@quorate/node-ports/process';
 import { expect, it, vi } from 'vitest';
 import { MemberProcess } from '../process/member-process.ts';
 import { inRepository } from '../programs/repository.ts';

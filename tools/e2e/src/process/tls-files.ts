@@ -1,7 +1,7 @@
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createCertificate } from '@quorate/certificates';
+import { createCertificate } from '@quorate/go-net';
 
 const daysFromNow = (days: number) => new Date(Date.now() + days * 86_400_000);
 

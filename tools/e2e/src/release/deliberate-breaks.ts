@@ -5,4 +5,6 @@ interface DeliberateBreak {
   readonly change: string;
 }
 
-export const deliberateBreaks: readonly DeliberateBreak[] = [];
+export const deliberateBreaks: readonly DeliberateBreak[] = [
+  { name: 'packages/ctl/README.md: example 1', change: 'Call `loadTool` without `programWorks`' },
+];

@@ -12,7 +12,7 @@ import {
   signElement,
   tag,
   toPem,
-} from '@quorate/certificates';
+} from '@quorate/go-net';
 
 /** A certificate and its key, in PEM. */
 export interface Pair {

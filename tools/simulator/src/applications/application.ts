@@ -1,8 +1,8 @@
 import { type CallOptions, EtcdClient, type EtcdErrorCode, isEtcdError } from '@quorate/client';
-import { createConnectionOn } from '@quorate/client/internal';
+import { createConnectionOn } from '@quorate/client/machine';
 import { isTransient, pause, type TimerClock } from '@quorate/client-core';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { serverErrors } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
 import type { ClientProcess } from '../bridge/client-network.ts';
 import type { WorkloadParts } from '../bridge/workload.ts';
 import type { AgreedHistory } from '../checks/agreed-history.ts';

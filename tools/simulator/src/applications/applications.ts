@@ -1,6 +1,6 @@
 import { repeat } from '@quorate/client-core';
 import { pause } from '@quorate/ports';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import type { Workload, WorkloadKind, WorkloadParts } from '../bridge/workload.ts';
 import { longHistory } from '../run/settings.ts';
 import { type Activity, Application } from './application.ts';

@@ -1,6 +1,6 @@
-import type { ClientMachine } from '@quorate/client/internal';
+import type { ClientMachine } from '@quorate/client/machine';
 import { StatusCode } from '@quorate/grpc-server';
-import { callHeaders, UpstreamCall } from '@quorate/grpc-server/internal';
+import { callHeaders, UpstreamCall } from '@quorate/grpc-server/client';
 import type { Http2ClientConnection } from '@quorate/http2';
 import type { Clock, Timer } from '@quorate/ports';
 

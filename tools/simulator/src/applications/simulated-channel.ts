@@ -1,4 +1,4 @@
-import { type ClientMachine, connectivityState } from '@quorate/client/internal';
+import { type ClientMachine, connectivityState } from '@quorate/client/machine';
 import { repeat, type Timer } from '@quorate/client-core';
 import type { Http2ClientConnection } from '@quorate/http2';
 import type { ClientNetwork, ClientProcess } from '../bridge/client-network.ts';

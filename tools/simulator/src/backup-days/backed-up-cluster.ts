@@ -1,6 +1,6 @@
 import { Database } from '@quorate/bbolt';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { LeaseRecord } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
 import { BackedUpMember } from './backed-up-member.ts';
 import type { ClusterModel, Request } from './cluster-model.ts';
 import type { World } from './world.ts';

@@ -1,9 +1,10 @@
-import { BackupVerifier, BackupWriter, DatabaseSource } from '@quorate/backup';
+import { BackupWriter, DatabaseSource } from '@quorate/backup';
+import { BackupVerifier } from '@quorate/backup/recover';
 import { Database } from '@quorate/bbolt';
 import { Backend, noLeases, Store } from '@quorate/mvcc-store';
 import { type Disk, InvariantError, type Logger } from '@quorate/ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { DeleteRangeRequest, PutRequest } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
 import { outcome } from '../checks/backup-check.ts';
 import { leaseKey } from '../checks/restored-content.ts';
 import { ProcessClock } from '../cluster/process-clock.ts';

@@ -1,6 +1,6 @@
-import { requestDefault } from '@quorate/backup/internal';
+import { requestDefault } from '@quorate/backup/catalog';
 import { Database } from '@quorate/bbolt';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { outcome } from '../checks/backup-check.ts';
 import { Violation } from '../checks/violation.ts';
 import { BackedUpCluster } from './backed-up-cluster.ts';

@@ -1,5 +1,5 @@
 import type { Clock, Timer } from '@quorate/ports';
-import type { VirtualClock } from '@quorate/simulated-ports';
+import type { VirtualClock } from '@quorate/ports/simulated';
 
 export const minuteMs = 60_000;
 export const hourMs = 60 * minuteMs;

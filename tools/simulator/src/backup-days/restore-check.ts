@@ -9,8 +9,8 @@ import {
   type Window,
   windowsOf,
   writerOfBase,
-} from '@quorate/backup/internal';
-import type { SeededRandom } from '@quorate/simulated-ports';
+} from '@quorate/backup/catalog';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { differenceOf, endRevisionOf, type RestoredContent, restoreContent } from '../checks/restored-content.ts';
 import { Violation } from '../checks/violation.ts';
 import { dayMs, periodMs } from './calendar.ts';

@@ -1,6 +1,6 @@
 import { BackupError, type BackupTarget, type StoredObject } from '@quorate/backup';
 import { type Clock, pause } from '@quorate/ports';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 
 export type Damage = 'flip' | 'truncate' | 'remove';
 

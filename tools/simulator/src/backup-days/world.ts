@@ -1,5 +1,5 @@
 import { type Compression, EncryptionKey } from '@quorate/backup';
-import { type SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import { type SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { Violations } from '../checks/violation.ts';
 import { Trace } from '../trace/trace.ts';
 import { Calendar, hourMs } from './calendar.ts';

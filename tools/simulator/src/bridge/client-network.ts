@@ -1,8 +1,8 @@
 import type { GrpcServer } from '@quorate/grpc-server';
-import { openHttp2 } from '@quorate/grpc-server/internal';
+import { openHttp2 } from '@quorate/grpc-server/client';
 import type { ClientHandler, ConnectionOptions, Http2ClientConnection, Transport } from '@quorate/http2';
 import { pause } from '@quorate/ports';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { between } from '../cluster/link-weather.ts';
 import { ProcessClock } from '../cluster/process-clock.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';

@@ -1,7 +1,8 @@
-import type { ClusterSource } from '@quorate/diagnosis/internal';
+import type { ClusterSource } from '@quorate/diagnosis';
 import type { Member } from '@quorate/member';
-import { AlarmRequest, AlarmTypeTable, etcdVersion, hexId } from '@quorate/protocol';
-import { MetricRegistry, progressMetrics } from '@quorate/server/internal';
+import { AlarmRequest, AlarmTypeTable } from '@quorate/protocol';
+import { etcdVersion, hexId } from '@quorate/protocol/conventions';
+import { MetricRegistry, progressMetrics } from '@quorate/server/parts';
 import { asRoot } from '../clients/as-root.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 

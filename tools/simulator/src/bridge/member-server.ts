@@ -1,5 +1,5 @@
 import { etcdServices, GrpcServer } from '@quorate/grpc-server';
-import { CallIdentity, createEtcdBackend, Pipeline } from '@quorate/server/internal';
+import { CallIdentity, createEtcdBackend, Pipeline } from '@quorate/server/parts';
 import type { Life } from '../cluster/member-life.ts';
 
 /** Short enough for progress notifications to happen during a run, in milliseconds. */

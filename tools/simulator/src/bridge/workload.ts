@@ -1,4 +1,4 @@
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import type { Observed } from '../clients/observed.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { Settings } from '../run/settings.ts';

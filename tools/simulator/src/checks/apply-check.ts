@@ -1,6 +1,6 @@
-import { encodeMembers, type Member } from '@quorate/member';
-import type { AppliedEntry } from '@quorate/member/internal';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { AppliedEntry, Member } from '@quorate/member';
+import type { SeededRandom } from '@quorate/ports/simulated';
+import { encodeMembers } from '@quorate/snapshot/cluster';
 import { show } from '../model/compare-response.ts';
 import { codeOf } from '../model/refusal.ts';
 import type { ModelStep, StateModel } from '../model/state-model.ts';

@@ -1,7 +1,7 @@
 import { BackupError, type Catalog, reachableSpans, readCatalogs } from '@quorate/backup';
-import { isBefore, pointId, shortIdOf, windowsOf } from '@quorate/backup/internal';
+import { isBefore, pointId, shortIdOf, windowsOf } from '@quorate/backup/catalog';
 import { mark } from '@quorate/ports';
-import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import type { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { type Backups, compressionNow } from '../cluster/backups.ts';
 import type { AgreedHistory } from './agreed-history.ts';
 import { differenceOf, keyLinesAt, restoreContent } from './restored-content.ts';

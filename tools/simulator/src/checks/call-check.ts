@@ -1,6 +1,6 @@
-import { type Caller, nobody } from '@quorate/auth';
 import { isRpcError } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
+import { type Caller, nobody } from '@quorate/member';
 import { RequestError, type ServerErrorCode, type SnapshotResponse } from '@quorate/protocol';
 import type { Life } from '../cluster/member-life.ts';
 import type { Credentials } from '../cluster/simulated-call.ts';

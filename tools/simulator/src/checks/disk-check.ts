@@ -1,5 +1,5 @@
 import type { Member } from '@quorate/member';
-import type { DiskOperation, SeededRandom, SimulatedDisk, Survival } from '@quorate/simulated-ports';
+import type { DiskOperation, SeededRandom, SimulatedDisk, Survival } from '@quorate/ports/simulated';
 import type { MachineHost, SimulatedMember } from '../cluster/simulated-member.ts';
 import { contentsOf, failSync } from '../faults/damage-file.ts';
 import { triggers } from '../faults/fault-plan.ts';

@@ -1,8 +1,8 @@
 import type { Member, MemberOptions } from '@quorate/member';
-import { bootMember } from '@quorate/member/internal';
+import { bootMember } from '@quorate/member';
 import { silentLogger } from '@quorate/ports';
+import { type SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import type { Entry, HardState } from '@quorate/protocol';
-import { type SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
 import { outcome } from './backup-check.ts';
 import type { LogPosition } from './raft-safety.ts';
 import { contentOf } from './restored-content.ts';

@@ -1,7 +1,6 @@
-import { clusterMember, type MemberEnd } from '@quorate/member';
-import type { MemberSettings } from '@quorate/member/internal';
-import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
-import { restoreSnapshot } from '@quorate/snapshot';
+import type { MemberEnd, MemberSettings } from '@quorate/member';
+import { SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
+import { clusterMember, restoreSnapshot } from '@quorate/snapshot';
 import { restoredAlone, runAlone } from '../cluster/run-alone.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';

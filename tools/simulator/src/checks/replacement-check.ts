@@ -1,4 +1,4 @@
-import { isMarkedForPromotion } from '@quorate/member/internal';
+import { isMarkedForPromotion } from '@quorate/member';
 import type { LogFields } from '@quorate/ports';
 import type { Life } from '../cluster/member-life.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';

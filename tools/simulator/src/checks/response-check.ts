@@ -1,4 +1,4 @@
-import type { Caller } from '@quorate/auth';
+import type { Caller } from '@quorate/member';
 import {
   DowngradeAction,
   type DowngradeRequest,

@@ -1,8 +1,9 @@
 import { Database } from '@quorate/bbolt';
 import { crc32c } from '@quorate/crc32c';
 import { Backend, Store } from '@quorate/mvcc-store';
-import { isTombstoneKey, KeyValue, revisionKey } from '@quorate/protocol';
-import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
+import { SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
+import { KeyValue } from '@quorate/protocol';
+import { isTombstoneKey, revisionKey } from '@quorate/protocol/conventions';
 import { restoreSnapshot } from '@quorate/snapshot';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { outcome } from './backup-check.ts';

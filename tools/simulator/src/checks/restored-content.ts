@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { type RestoreBackupOptions, type RestoredBackup, restoreBackup } from '@quorate/backup';
 import { Database } from '@quorate/bbolt';
-import { isTombstoneKey, KeyValue, mainOf } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
+import { KeyValue } from '@quorate/protocol';
+import { isTombstoneKey, mainOf } from '@quorate/protocol/conventions';
 import { textOf } from '../model/key-model.ts';
 import type { AgreedHistory } from './agreed-history.ts';
 

@@ -1,5 +1,5 @@
 import { mark } from '@quorate/ports';
-import type { VirtualClock } from '@quorate/simulated-ports';
+import type { VirtualClock } from '@quorate/ports/simulated';
 import type { Life } from '../cluster/member-life.ts';
 import type { Settings } from '../run/settings.ts';
 import type { AgreedHistory } from './agreed-history.ts';

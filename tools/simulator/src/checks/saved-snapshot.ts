@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { Database } from '@quorate/bbolt';
-import { emptyBytes, isTombstoneKey, KeyValue, LeaseRecord, type SnapshotResponse } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
+import { emptyBytes, KeyValue, LeaseRecord, type SnapshotResponse } from '@quorate/protocol';
+import { isTombstoneKey } from '@quorate/protocol/conventions';
 import { isSameVersion, show } from '../model/compare-response.ts';
 import { textOf } from '../model/key-model.ts';
 import type { StateModel } from '../model/state-model.ts';

@@ -1,4 +1,4 @@
-import { SeededRandom } from '@quorate/simulated-ports';
+import { SeededRandom } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { checkSharing } from './sharing-check.ts';
 

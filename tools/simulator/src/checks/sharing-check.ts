@@ -1,5 +1,5 @@
-import { Account, Budget, Gate, limits, type Place } from '@quorate/sharing';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
+import { Account, Budget, Gate, limits, type Place } from '@quorate/scheduler';
 import { BusyLoop } from '../sharing/busy-loop.ts';
 import { Violation } from './violation.ts';
 

@@ -1,5 +1,5 @@
-import { type Caller, nobody, root } from '@quorate/auth';
 import type { Member } from '@quorate/member';
+import { type Caller, nobody, root } from '@quorate/member';
 
 /** The administrator, with the member's current auth revision. While authentication is off, anyone may do anything. */
 export function asRoot({ state: { auth } }: Member): Caller {

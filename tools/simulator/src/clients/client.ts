@@ -1,6 +1,6 @@
 import type { Member } from '@quorate/member';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import type { MessageCodec } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
 import type { Credentials } from '../cluster/simulated-call.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import { ConnectionLost, type SimulatedMember } from '../cluster/simulated-member.ts';

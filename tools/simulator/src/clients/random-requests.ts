@@ -1,3 +1,4 @@
+import { largeValueSizes, type SeededRandom } from '@quorate/ports/simulated';
 import {
   Compare,
   CompareResult,
@@ -9,7 +10,6 @@ import {
   type RequestOp,
   TxnRequest,
 } from '@quorate/protocol';
-import { largeValueSizes, type SeededRandom } from '@quorate/simulated-ports';
 import { boundsOf, textOf } from '../model/key-model.ts';
 import type { StateModel } from '../model/state-model.ts';
 import type { Settings } from '../run/settings.ts';

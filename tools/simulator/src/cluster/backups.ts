@@ -1,8 +1,7 @@
 import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { type BackupTarget, type Compression, FolderTarget } from '@quorate/backup';
-import type { Member } from '@quorate/member';
-import type { BackupStorage } from '@quorate/member/internal';
-import { type SeededRandom, SimulatedDisk, type VirtualClock } from '@quorate/simulated-ports';
+import type { BackupStorage, Member } from '@quorate/member';
+import { type SeededRandom, SimulatedDisk, type VirtualClock } from '@quorate/ports/simulated';
 import { endRevisionOf, stateBuckets, stateLine } from '../checks/restored-content.ts';
 import type { Life } from './member-life.ts';
 

@@ -1,5 +1,5 @@
 import { mark } from '@quorate/ports';
-import type { DiskOperation, Fault, FaultPlan, SeededRandom, Survival } from '@quorate/simulated-ports';
+import type { DiskOperation, Fault, FaultPlan, SeededRandom, Survival } from '@quorate/ports/simulated';
 import { between } from './link-weather.ts';
 
 const sectorBytes = 512;

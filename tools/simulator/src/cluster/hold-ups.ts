@@ -1,5 +1,5 @@
 import { type Clock, type FailpointName, type Failpoints, failpointNames, pause } from '@quorate/ports';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import type { SimulatedMember } from './simulated-member.ts';
 
 const applying: FailpointName = 'beforeApplyOneEntryNormal';

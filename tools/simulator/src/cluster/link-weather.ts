@@ -1,4 +1,4 @@
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 
 /** How the network treats messages. */
 export interface Weather {

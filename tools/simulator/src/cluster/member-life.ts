@@ -1,8 +1,7 @@
 import type { EtcdBackend, GrpcServer } from '@quorate/grpc-server';
-import type { Member } from '@quorate/member';
-import type { Defragmenter, PeerGate, Services } from '@quorate/member/internal';
+import type { Defragmenter, Member, PeerGate, Services } from '@quorate/member';
 import type { Logger, Random } from '@quorate/ports';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import type { Violations } from '../checks/violation.ts';
 import type { ProcessClock } from './process-clock.ts';
 import type { NetworkProcess } from './simulated-network.ts';

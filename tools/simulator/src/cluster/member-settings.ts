@@ -1,5 +1,5 @@
-import type { InitialCluster, MemberSettings } from '@quorate/member/internal';
-import { SeededRandom } from '@quorate/simulated-ports';
+import type { InitialCluster, MemberSettings } from '@quorate/member';
+import { SeededRandom } from '@quorate/ports/simulated';
 import type { Settings } from '../run/settings.ts';
 import type { SimulatedMember } from './simulated-member.ts';
 import { simulatedPasswords, simulatedSignedTokens } from './simulated-passwords.ts';

@@ -1,9 +1,10 @@
 import { Database } from '@quorate/bbolt';
 import { makeDurableDirectory } from '@quorate/ports';
-import { ConfState, hexId, RaftSnapshot, revisionKey, WalMetadata } from '@quorate/protocol';
-import { finishedCompactionKey, scheduledCompactionKey } from '@quorate/protocol/internal';
-import { SimulatedDisk } from '@quorate/simulated-ports';
-import { clusterMember, encodeConfState, encodeMember, encodeMembershipStore, saveSnapFile } from '@quorate/snapshot';
+import { SimulatedDisk } from '@quorate/ports/simulated';
+import { ConfState, RaftSnapshot, WalMetadata } from '@quorate/protocol';
+import { finishedCompactionKey, hexId, revisionKey, scheduledCompactionKey } from '@quorate/protocol/conventions';
+import { clusterMember, saveSnapFile } from '@quorate/snapshot';
+import { encodeConfState, encodeMember, encodeMembershipStore } from '@quorate/snapshot/cluster';
 import { Wal } from '@quorate/wal';
 import { directories } from './disk-trouble.ts';
 import { clusterId, type SimulatedCluster } from './simulated-cluster.ts';

@@ -1,4 +1,4 @@
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import type { SimulatedMember } from './simulated-member.ts';
 
 /** More disk operations than fetching a database takes, or installing it and starting with it. */

@@ -1,13 +1,7 @@
 import type { Member, MemberEnd } from '@quorate/member';
-import {
-  type ClusterView,
-  type MemberSettings,
-  type Network,
-  type RunningMember,
-  runMember,
-} from '@quorate/member/internal';
+import { type ClusterView, type MemberSettings, type Network, type RunningMember, runMember } from '@quorate/member';
 import { type Clock, type Disk, silentLogger } from '@quorate/ports';
-import { SeededRandom } from '@quorate/simulated-ports';
+import { SeededRandom } from '@quorate/ports/simulated';
 
 const nobody = (): never => {
   throw new Error('there is no other member');

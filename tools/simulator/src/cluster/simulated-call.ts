@@ -1,18 +1,17 @@
 import {
   type AnyMethod,
   type Call,
-  type EncodedMessage,
   etcdServices,
-  GRPC_OVERHEAD_BYTES,
   RpcError,
   StatusCode,
   type StreamCall,
-  type StreamedMessage,
   type StreamReceiver,
 } from '@quorate/grpc-server';
+import type { EncodedMessage, StreamedMessage } from '@quorate/grpc-server/client';
+import { GRPC_OVERHEAD_BYTES } from '@quorate/grpc-server/etcd';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import type { MethodDescriptor } from '@quorate/protocol';
-import { Account } from '@quorate/sharing';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import { Account } from '@quorate/scheduler';
 import { serverOf } from '../bridge/member-server.ts';
 import type { ModelStep } from '../model/state-model.ts';
 import type { Life } from './member-life.ts';

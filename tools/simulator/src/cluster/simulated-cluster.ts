@@ -1,21 +1,19 @@
 import {
-  announcedEntryKinds,
-  type ClusterMember,
-  clusterMember,
-  type Member,
-  type MemberBootstrap,
-} from '@quorate/member';
-import {
   type AppliedEntry,
+  announcedEntryKinds,
   hasRun,
   type InitialCluster,
   type Machine,
+  type Member,
+  type MemberBootstrap,
   type MemberSettings,
-} from '@quorate/member/internal';
+} from '@quorate/member';
 import type { LogFields, Logger } from '@quorate/ports';
+import type { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { MessageType } from '@quorate/protocol';
 import { describeMessage } from '@quorate/raft';
-import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import { clusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
 import { ApplyCheck } from '../checks/apply-check.ts';
 import { CommitCheck } from '../checks/commit-check.ts';

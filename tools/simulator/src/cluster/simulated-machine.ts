@@ -1,5 +1,5 @@
+import type { Machine, Mounts, Network } from '@quorate/member';
 import { announcedEntryKinds, type Member } from '@quorate/member';
-import type { Machine, Mounts, Network } from '@quorate/member/internal';
 import { type Logger, pause } from '@quorate/ports';
 import type { Violations } from '../checks/violation.ts';
 import type { Settings } from '../run/settings.ts';

@@ -1,11 +1,5 @@
 import type { Member, MemberEnd, MemberOptions } from '@quorate/member';
-import {
-  type Machine,
-  type MarkerFile,
-  type MemberSettings,
-  type RunningMember,
-  runMember,
-} from '@quorate/member/internal';
+import { type Machine, type MarkerFile, type MemberSettings, type RunningMember, runMember } from '@quorate/member';
 import type { Clock } from '@quorate/ports';
 import {
   type DiskOperation,
@@ -13,7 +7,7 @@ import {
   SimulatedDisk,
   type Survival,
   type VirtualClock,
-} from '@quorate/simulated-ports';
+} from '@quorate/ports/simulated';
 import { checkAssertions } from '../checks/recovery-invariants.ts';
 import type { Violations } from '../checks/violation.ts';
 import type { Trace } from '../trace/trace.ts';

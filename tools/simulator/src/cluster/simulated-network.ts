@@ -1,6 +1,6 @@
-import type { PeerHandler, SnapshotBody } from '@quorate/member';
+import type { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { MessageType, RaftMessage } from '@quorate/protocol';
-import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import type { PeerHandler, SnapshotBody } from '@quorate/protocol/conventions';
 import { arrivals, fairWeather, type Weather } from './link-weather.ts';
 import type { ProcessClock } from './process-clock.ts';
 

@@ -1,4 +1,4 @@
-import type { Caller, Passwords, SignedTokens } from '@quorate/auth';
+import type { Caller, Passwords, SignedTokens } from '@quorate/member';
 import { type Clock, pause, type Random } from '@quorate/ports';
 
 /** bcrypt takes about 50 ms, and longer if its threads are busy. */

@@ -1,7 +1,14 @@
-import { type DatabaseRequest, type Member, MemberError, type RemoteMembers } from '@quorate/member';
-import { type ClusterView, type Peers, refusalOf } from '@quorate/member/internal';
+import {
+  type ClusterView,
+  type DatabaseRequest,
+  type Member,
+  MemberError,
+  type Peers,
+  type RemoteMembers,
+  refusalOf,
+} from '@quorate/member';
 import { pause } from '@quorate/ports';
-import type { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import type { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { checkDonor } from '../checks/recovery-invariants.ts';
 import type { Violations } from '../checks/violation.ts';
 import type { Trace } from '../trace/trace.ts';

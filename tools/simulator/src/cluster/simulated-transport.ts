@@ -1,5 +1,6 @@
-import type { PeerHandler, PeerTransport, SnapshotBody } from '@quorate/member';
+import type { PeerTransport } from '@quorate/member';
 import type { RaftMessage } from '@quorate/protocol';
+import type { PeerHandler, SnapshotBody } from '@quorate/protocol/conventions';
 import type { Life } from './member-life.ts';
 import type { EntryKinds, SimulatedNetwork } from './simulated-network.ts';
 

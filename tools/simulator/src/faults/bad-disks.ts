@@ -1,6 +1,6 @@
-import { decodeSyncedEnd, syncedEndName } from '@quorate/member/internal';
-import { hex16 } from '@quorate/protocol';
-import type { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import type { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
+import { hex16 } from '@quorate/protocol/conventions';
+import { decodeSyncedEnd, syncedEndName } from '@quorate/wal/segments';
 import { directories } from '../cluster/disk-trouble.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';

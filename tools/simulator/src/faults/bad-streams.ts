@@ -1,5 +1,5 @@
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { MessageType } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 
 const { MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp, MsgVoteResp, MsgReadIndexResp } = MessageType;

@@ -1,5 +1,5 @@
+import type { DiskOperation, SeededRandom } from '@quorate/ports/simulated';
 import { TxnRequest } from '@quorate/protocol';
-import type { DiskOperation, SeededRandom } from '@quorate/simulated-ports';
 import { type DiskPart, directories } from '../cluster/disk-trouble.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';

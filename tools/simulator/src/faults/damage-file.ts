@@ -1,4 +1,4 @@
-import type { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+import type { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 
 /** What a disk can do to data that it has called durable. */
 export const blockDamages = ['flipped bit', 'zeroed block', 'lost write', 'misdirected write'] as const;

@@ -1,5 +1,5 @@
-import { hasRun } from '@quorate/member/internal';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import { hasRun } from '@quorate/member';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { AutoReplace } from '../cluster/auto-replace.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';

@@ -1,4 +1,4 @@
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 
 /** The least time between two failures, in milliseconds. The member can start again meanwhile. */

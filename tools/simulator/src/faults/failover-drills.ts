@@ -1,5 +1,5 @@
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { PutRequest } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
 import { asRoot } from '../clients/as-root.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { SimulatedMember } from '../cluster/simulated-member.ts';

@@ -1,5 +1,5 @@
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { TxnRequest } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
 import { checkNoFalseAlarm } from '../checks/alarm-check.ts';
 import { HungLogCheck } from '../checks/hung-log-check.ts';
 import { LeaderCheck } from '../checks/leader-check.ts';

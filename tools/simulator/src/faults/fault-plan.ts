@@ -1,4 +1,4 @@
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import type { Settings } from '../run/settings.ts';
 
 /** Faults and calls that `Steering` aims at a member for a moment. A plan has them only on request. */

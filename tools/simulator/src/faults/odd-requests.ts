@@ -1,5 +1,5 @@
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { AlarmAction, AlarmRequest, AlarmType } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
 import { administer } from '../clients/exchange.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 

@@ -1,7 +1,6 @@
-import { type Member, MemberError } from '@quorate/member';
-import { refusalOf } from '@quorate/member/internal';
+import { type Member, MemberError, refusalOf } from '@quorate/member';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { CompactionRequest, DeleteRangeRequest, PutRequest } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
 import { asRoot } from '../clients/as-root.ts';
 import { administer } from '../clients/exchange.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';

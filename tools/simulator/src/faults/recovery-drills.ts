@@ -1,5 +1,5 @@
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { PutRequest } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
 import { recoverDisk } from '../checks/recovered-disk.ts';
 import { asRoot } from '../clients/as-root.ts';
 import { directories } from '../cluster/disk-trouble.ts';

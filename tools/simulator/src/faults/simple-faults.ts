@@ -1,4 +1,4 @@
-import type { SeededRandom, Survival } from '@quorate/simulated-ports';
+import type { SeededRandom, Survival } from '@quorate/ports/simulated';
 import { type DiskPart, directories } from '../cluster/disk-trouble.ts';
 import { between, type Weather } from '../cluster/link-weather.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';

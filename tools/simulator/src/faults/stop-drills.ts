@@ -1,6 +1,7 @@
-import { readCluster, stopAnswersOf } from '@quorate/diagnosis/internal';
-import { hexId, MessageType, PutRequest } from '@quorate/protocol';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import { readCluster, stopAnswersOf } from '@quorate/diagnosis';
+import type { SeededRandom } from '@quorate/ports/simulated';
+import { MessageType, PutRequest } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { doctorSource } from '../bridge/doctor-source.ts';
 import { asRoot } from '../clients/as-root.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';

@@ -1,6 +1,6 @@
 import { Database, type ReadBucket } from '@quorate/bbolt';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { KeyValue, PutRequest } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
 import { decoyKey } from '../checks/disk-invariants.ts';
 import { asRoot } from '../clients/as-root.ts';
 import { directories } from '../cluster/disk-trouble.ts';

@@ -1,5 +1,5 @@
-import type { AuthRequest, Caller } from '@quorate/auth';
-import { sortAsGoDoes } from '@quorate/mvcc-store';
+import type { AuthRequest, Caller } from '@quorate/member';
+import { sortAsGoDoes } from '@quorate/mvcc-store/responses';
 import { Permission, PermissionType, type RangeRequest, type ServerErrorCode } from '@quorate/protocol';
 import { boundsOf, textOf } from './key-model.ts';
 import { Refusal } from './refusal.ts';

@@ -1,5 +1,4 @@
-import type { AuthRequest, Caller } from '@quorate/auth';
-import type { LoggedRequests } from '@quorate/member';
+import type { AuthRequest, Caller, LoggedRequests } from '@quorate/member';
 import {
   AlarmAction,
   type AlarmMember,

@@ -76,7 +76,7 @@ export const blindMutants: readonly Mutant[] = [
     'snapshot-keeps-revoked-leases',
     'leases that were revoked before a snapshot stay',
     {
-      file: 'packages/lease/src/lessor/lessor.ts',
+      file: 'packages/member/src/state/lease/lessor/lessor.ts',
       find: '    this.demote();\n    this.#leases = (stored as LeaseTable).byId;',
       replace: '    this.demote();\n    for (const lease of stored.byId.values()) this.#leases.set(lease.id, lease);',
     },
@@ -86,7 +86,7 @@ export const blindMutants: readonly Mutant[] = [
     'checkpoint-cancellation-not-stored',
     'the cancellation of a checkpoint is not stored',
     {
-      file: 'packages/lease/src/lessor/lessor.ts',
+      file: 'packages/member/src/state/lease/lessor/lessor.ts',
       find: '      lease.checkpointedTtl = remainingTtl;\n      saveLease(this.#backend, lease);',
       replace:
         '      lease.checkpointedTtl = remainingTtl;\n      if (remainingTtl > 0) saveLease(this.#backend, lease);',
@@ -107,14 +107,14 @@ export const blindMutants: readonly Mutant[] = [
   mutant(
     'lease-key-check-outlives-permission',
     'a user who has lost access to the keys of a lease may still use it',
-    { file: 'packages/member/src/state/apply/permissions.ts', find: '{this.#auth.revision}', replace: '{0}' },
+    { file: 'packages/member/src/state/auth/entry-permissions.ts', find: '{this.#auth.revision}', replace: '{0}' },
     wrongState,
   ),
   mutant(
     'deleted-role-stays-in-stored-users',
     'a deleted role stays in the stored records of its users',
     {
-      file: 'packages/auth/src/store/role-administration.ts',
+      file: 'packages/member/src/state/auth/store/role-administration.ts',
       find: 'records.saveUser(userName, { ...user, roles: user.roles.filter((role) => role !== name) });',
       replace: 'Object.assign(user, { roles: user.roles.filter((role) => role !== name) });',
     },
@@ -124,7 +124,7 @@ export const blindMutants: readonly Mutant[] = [
     'login-notes-revision-after-password-check',
     'a password that is changed while it is checked still gives a token',
     {
-      file: 'packages/member/src/replica/authorization/logins.ts',
+      file: 'packages/member/src/state/auth/logins.ts',
       find: '        revision = auth.revision;\n        const hash = auth.passwordOf(name);\n        const matches = await passwords.matches(password, hash ?? this.#decoy);\n',
       replace:
         '        const hash = auth.passwordOf(name);\n        const matches = await passwords.matches(password, hash ?? this.#decoy);\n        revision = auth.revision;\n',
@@ -186,7 +186,7 @@ export const blindMutants: readonly Mutant[] = [
     'snapshot-keeps-cached-permissions',
     'cached permissions outlive a snapshot',
     {
-      file: 'packages/auth/src/store/auth-store.ts',
+      file: 'packages/member/src/state/auth/store/auth-store.ts',
       find: '    this.#records.restore(backend);',
       replace: `const cached = this.#records.userNames().map((name) => [name, this.#accessOf(name)]);
         this.#records.restore(backend);

@@ -325,7 +325,7 @@ export const etcdMutants: readonly Mutant[] = [
         replace: 'void lease; void leases;',
       },
       {
-        file: 'packages/lease/src/lessor/lessor.ts',
+        file: 'packages/member/src/state/lease/lessor/lessor.ts',
         find: 'const lease = this.#require(leaseId);',
         replace: 'const lease = this.#leases.get(leaseId) ?? new Lease(leaseId, 1, 0);',
       },
@@ -354,7 +354,7 @@ export const etcdMutants: readonly Mutant[] = [
     known: 'etcd #14571',
     edits: [
       {
-        file: 'packages/auth/src/store/auth-records.ts',
+        file: 'packages/member/src/state/auth/store/auth-records.ts',
         find: 'this.#isEnabled = backend.get',
         replace: 'if (this.#revision > 0) return; this.#isEnabled = backend.get',
       },

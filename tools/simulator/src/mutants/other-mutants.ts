@@ -63,7 +63,7 @@ export const otherMutants: readonly Mutant[] = [
     known: 'not seen yet',
     edits: [
       {
-        file: 'packages/lease/src/lessor/lease.ts',
+        file: 'packages/member/src/state/lease/lessor/lease.ts',
         find: 'return term.startMs + (term.usesCheckpoints ? this.remainingTtl : this.ttl) * 1000;',
         replace: 'return 0;',
       },
@@ -80,12 +80,12 @@ export const otherMutants: readonly Mutant[] = [
     known: 'not seen yet',
     edits: [
       {
-        file: 'packages/lease/src/lessor/lessor.ts',
+        file: 'packages/member/src/state/lease/lessor/lessor.ts',
         find: '    this.#extend(lease);\n    const takenBack',
         replace: '    const takenBack',
       },
       {
-        file: 'packages/lease/src/lessor/lessor.ts',
+        file: 'packages/member/src/state/lease/lessor/lessor.ts',
         find: '    this.#extend(lease);\n    this.counters',
         replace: '    this.counters',
       },
@@ -172,7 +172,7 @@ export const otherMutants: readonly Mutant[] = [
     known: 'our own review',
     edits: [
       {
-        file: 'packages/lease/src/lessor/checkpoints.ts',
+        file: 'packages/member/src/state/lease/lessor/checkpoints.ts',
         find: '(lease.checkpointedTtl !== 0 || lease.isCheckpointSent)',
         replace: '!lease',
       },

@@ -250,7 +250,7 @@ export const repairMutants: readonly Mutant[] = [
     known: earlier,
     edits: [
       {
-        file: 'apps/server/src/api/authorize.ts',
+        file: 'apps/server/src/auth/authorize.ts',
         find: 'agreement.requireUndisputed();',
         replace: 'agreement.requireNotOutvoted();',
       },

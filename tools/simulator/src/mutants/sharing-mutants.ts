@@ -1,6 +1,6 @@
 import { fewClients, type Mutant } from './mutant.ts';
 
-const file = (name: string) => `packages/sharing/src/${name}.ts`;
+const file = (name: string) => `packages/scheduler/src/${name}.ts`;
 
 function mutant(name: string, bug: string, edits: Mutant['edits'], ...promises: string[]): Mutant {
   const scenario = { kinds: ['pause'], settings: fewClients, promises } as const;

@@ -61,7 +61,7 @@ export const steeringMutants: readonly Mutant[] = [
     'a lease is renewed while its revocation is in the log, and its keys are deleted all the same',
     ['no lease expires early'],
     {
-      file: 'packages/lease/src/lessor/lessor.ts',
+      file: 'packages/member/src/state/lease/lessor/lessor.ts',
       find: '    if (this.#isExpired(lease)) {\n',
       replace: '    if (false) {\n',
     },

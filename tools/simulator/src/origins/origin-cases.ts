@@ -1,4 +1,4 @@
-import { SimulatedDisk } from '@quorate/simulated-ports';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { Violation } from '../checks/violation.ts';
 import { type Name, names, Site } from './site.ts';
 

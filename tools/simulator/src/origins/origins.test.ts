@@ -1,4 +1,4 @@
-import type { SimulatedDisk } from '@quorate/simulated-ports';
+import type { SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { type Name, names, Site } from './site.ts';
 

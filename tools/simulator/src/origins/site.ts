@@ -1,9 +1,10 @@
 import type { Member } from '@quorate/member';
-import { type MemberSettings, type RunningMember, runMember } from '@quorate/member/internal';
+import { type MemberSettings, type RunningMember, runMember } from '@quorate/member';
 import { silentLogger } from '@quorate/ports';
+import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import { KeyValue, PutRequest, RangeRequest } from '@quorate/protocol';
-import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
-import { clusterIdFromMemberIds, parseInitialCluster, restoreSnapshot } from '@quorate/snapshot';
+import { restoreSnapshot } from '@quorate/snapshot';
+import { clusterIdFromMemberIds, parseInitialCluster } from '@quorate/snapshot/cluster';
 import { outcome } from '../checks/backup-check.ts';
 import { simulatedPasswords } from '../cluster/simulated-passwords.ts';
 import { Switchboard } from './switchboard.ts';

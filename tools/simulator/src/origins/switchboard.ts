@@ -1,7 +1,8 @@
-import { announcedEntryKinds, type Member, type PeerHandler, type PeerTransport } from '@quorate/member';
-import type { Network, PeerAddress, PeerGate } from '@quorate/member/internal';
+import type { Network, PeerAddress, PeerGate } from '@quorate/member';
+import { announcedEntryKinds, type Member, type PeerTransport } from '@quorate/member';
 import { type Clock, Periodic, pause } from '@quorate/ports';
 import { RaftMessage } from '@quorate/protocol';
+import type { PeerHandler } from '@quorate/protocol/conventions';
 import { noNetwork } from '../cluster/run-alone.ts';
 
 /** As in the real transport, in milliseconds. */

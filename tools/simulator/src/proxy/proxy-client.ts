@@ -1,9 +1,9 @@
 import { isRpcError } from '@quorate/grpc-server';
-import type { UpstreamCall } from '@quorate/grpc-server/internal';
+import type { UpstreamCall } from '@quorate/grpc-server/client';
 import { pause } from '@quorate/ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import type { MethodDescriptor } from '@quorate/protocol';
-import { timeoutSignal } from '@quorate/server/internal';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import { timeoutSignal } from '@quorate/server/parts';
 import type { ClientProcess } from '../bridge/client-network.ts';
 import type { WorkloadParts } from '../bridge/workload.ts';
 import type { Observed } from '../clients/observed.ts';

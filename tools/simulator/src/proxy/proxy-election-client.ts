@@ -1,4 +1,4 @@
-import type { UpstreamCall } from '@quorate/grpc-server/internal';
+import type { UpstreamCall } from '@quorate/grpc-server/client';
 import { type LeaderResponse, services } from '@quorate/protocol';
 import { Violation } from '../checks/violation.ts';
 import { ProxyClient } from './proxy-client.ts';

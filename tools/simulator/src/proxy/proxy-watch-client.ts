@@ -1,4 +1,4 @@
-import type { UpstreamCall } from '@quorate/grpc-server/internal';
+import type { UpstreamCall } from '@quorate/grpc-server/client';
 import {
   EventType,
   FilterType,

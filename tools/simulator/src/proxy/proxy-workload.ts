@@ -1,5 +1,5 @@
 import { pause } from '@quorate/ports';
-import type { SeededRandom } from '@quorate/simulated-ports';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import type { Workload, WorkloadKind, WorkloadParts } from '../bridge/workload.ts';
 import type { ProxyClient, ProxyRun } from './proxy-client.ts';
 import { ProxyElectionClient } from './proxy-election-client.ts';

@@ -1,6 +1,7 @@
-import { ClientVersions, etcdGate, GrpcServer, toEtcdError } from '@quorate/grpc-server';
-import { ClusterView, keySpace, ProxyMethods } from '@quorate/server/internal';
-import { Sharing } from '@quorate/sharing';
+import { GrpcServer, toEtcdError } from '@quorate/grpc-server';
+import { ClientVersions, etcdGate } from '@quorate/grpc-server/etcd';
+import { Sharing } from '@quorate/scheduler';
+import { ClusterView, keySpace, ProxyMethods } from '@quorate/server/parts';
 import type { ClientProcess } from '../bridge/client-network.ts';
 import type { WorkloadParts } from '../bridge/workload.ts';
 import { SimulatedUpstream } from './simulated-upstream.ts';

@@ -1,7 +1,7 @@
 import { pause, readEndpoint } from '@quorate/client-core';
 import type { Http2ClientConnection } from '@quorate/http2';
 import { silentLogger } from '@quorate/ports';
-import { Upstream } from '@quorate/server/internal';
+import { Upstream } from '@quorate/server/parts';
 import type { ClientNetwork, ClientProcess } from '../bridge/client-network.ts';
 
 const messageBytesMax = 2 ** 21;

@@ -1,8 +1,9 @@
 import { Database } from '@quorate/bbolt';
-import { encodeMembers, type Member } from '@quorate/member';
+import type { Member } from '@quorate/member';
 import { isCompacting } from '@quorate/mvcc-store';
+import { SimulatedDisk, type VirtualClock } from '@quorate/ports/simulated';
 import { LeaseRevokeRequest, PutRequest } from '@quorate/protocol';
-import { SimulatedDisk, type VirtualClock } from '@quorate/simulated-ports';
+import { encodeMembers } from '@quorate/snapshot/cluster';
 import type { Workload } from '../bridge/workload.ts';
 import type { AgreedHistory } from '../checks/agreed-history.ts';
 import { isDifferenceUnknown } from '../checks/alarm-check.ts';

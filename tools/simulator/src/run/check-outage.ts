@@ -1,4 +1,4 @@
-import { hasRun } from '@quorate/member/internal';
+import { hasRun } from '@quorate/member';
 import { LeaseGrantRequest } from '@quorate/protocol';
 import { asRoot } from '../clients/as-root.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';

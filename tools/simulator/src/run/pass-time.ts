@@ -1,4 +1,4 @@
-import type { VirtualClock } from '@quorate/simulated-ports';
+import type { VirtualClock } from '@quorate/ports/simulated';
 import type { Violations } from '../checks/violation.ts';
 
 /** Advances time, and stops at the first broken guarantee. */

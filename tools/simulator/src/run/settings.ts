@@ -1,4 +1,4 @@
-import { SeededRandom } from '@quorate/simulated-ports';
+import { SeededRandom } from '@quorate/ports/simulated';
 
 /** The accidents that `RecoveryDrill` stages. */
 export const recoveryDrills = [

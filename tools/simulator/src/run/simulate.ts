@@ -25,7 +25,7 @@
 //   again after a power cut. Only under `wreck=1`, where a majority may be damaged, may the cluster stop instead.
 
 import { listenToMarks, turnKnobs } from '@quorate/ports';
-import { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { BackupDays } from '../backup-days/backup-days.ts';
 import { World } from '../backup-days/world.ts';
 import { loadWorkload } from '../bridge/load-workload.ts';

@@ -1,4 +1,4 @@
-import { Account, type Task, Turns } from '@quorate/sharing';
+import { Account, type Task, Turns } from '@quorate/scheduler';
 
 /** An event loop on which work takes time, and all work that its clients ask for. */
 export class BusyLoop {

@@ -1,8 +1,10 @@
 import { FolderTarget } from '@quorate/backup';
-import { etcdServices, GRPC_OVERHEAD_BYTES, HealthService } from '@quorate/grpc-server';
+import { etcdServices, HealthService } from '@quorate/grpc-server';
+import { GRPC_OVERHEAD_BYTES } from '@quorate/grpc-server/etcd';
 import type { Member } from '@quorate/member';
-import { type MemberSettings, type RunningMember, runMember, type Services } from '@quorate/member/internal';
+import { type MemberSettings, type RunningMember, runMember, type Services } from '@quorate/member';
 import { silentLogger } from '@quorate/ports';
+import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import type { MethodDescriptor } from '@quorate/protocol';
 import {
   Activity,
@@ -13,8 +15,7 @@ import {
   MemberUsage,
   Pipeline,
   usageMethod,
-} from '@quorate/server/internal';
-import { SeededRandom, SimulatedDisk } from '@quorate/simulated-ports';
+} from '@quorate/server/parts';
 import { compressionNow } from '../cluster/backups.ts';
 import type { Life } from '../cluster/member-life.ts';
 import { ProcessClock } from '../cluster/process-clock.ts';

@@ -1,4 +1,4 @@
-import type { MemberSettings, TaskName } from '@quorate/member/internal';
+import type { MemberSettings, TaskName } from '@quorate/member';
 import { assert } from '@quorate/ports';
 import { services } from '@quorate/protocol';
 import { after, backUp, type Case, type Cases } from './method-cases.ts';

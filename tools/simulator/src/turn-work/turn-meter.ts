@@ -1,10 +1,9 @@
-import { AuthStore } from '@quorate/auth';
-import { Page } from '@quorate/bbolt/internal';
-import { Lessor } from '@quorate/lease';
+import { Page } from '@quorate/bbolt/pages';
+import { AuthStore, Lessor } from '@quorate/member';
 import { Backend } from '@quorate/mvcc-store';
-import { KeyEntries, PackedVersions, WatcherSet } from '@quorate/mvcc-store/internal';
+import { KeyEntries, PackedVersions, WatcherSet } from '@quorate/mvcc-store/structures';
 import type { Clock, Timer } from '@quorate/ports';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 
 /** The methods that a loop over records cannot avoid, by what they count. */
 const counted = {

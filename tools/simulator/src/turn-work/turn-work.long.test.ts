@@ -1,5 +1,5 @@
 import { turnKnobs } from '@quorate/ports';
-import { methodRows } from '@quorate/protocol/internal';
+import { methodRows } from '@quorate/protocol/conventions';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Case, type Cases, methodCases } from './method-cases.ts';
 import { loadingCases, taskCases } from './task-cases.ts';

@@ -6,7 +6,7 @@ import { isSource, isTestCode, packageFolder } from '../repository/source-kind.t
  * Packages that access the clock, randomness, disk and network only through ports, so that a run can be repeated from
  * its seed.
  */
-export const corePackages = ['raft', 'wal', 'bbolt', 'snapshot', 'mvcc-store', 'lease', 'auth', 'member'] as const;
+export const corePackages = ['raft', 'wal', 'bbolt', 'snapshot', 'mvcc-store', 'member'] as const;
 
 const forbidden = [
   { pattern: /\bDate\b/, instead: 'ask the clock port' },

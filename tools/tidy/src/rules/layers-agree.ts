@@ -4,7 +4,7 @@ import type { Finding, Repository } from '../repository/repository.ts';
 export type Layers = Readonly<Record<string, readonly string[]>>;
 
 /** Packages that any package's tests may use in addition. */
-const forTests = new Set(['simulated-ports', 'node-ports', 'ports', 'real-etcd']);
+const forTests = new Set(['node-ports', 'ports', 'real-etcd']);
 
 interface Manifest {
   readonly dependencies?: Readonly<Record<string, string>>;

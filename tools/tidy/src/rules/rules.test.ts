@@ -3,7 +3,7 @@ import { type Finding, inventRepository } from '../repository/repository.ts';
 import { blockingCalls } from './blocking-calls.ts';
 import { forbiddenInCore } from './forbidden-in-core.ts';
 import { generatedCode } from './generated-code.ts';
-import { internalEntryPoints } from './internal-entry-points.ts';
+import { internalPackages } from './internal-packages.ts';
 import { layersAgree } from './layers-agree.ts';
 import { longTimerCalls } from './long-timers.ts';
 import { oneAssembly } from './one-assembly.ts';
@@ -46,7 +46,7 @@ describe('the core is not allowed to', () => {
 
 it('blocking calls come from the list, for the files that it names', () => {
   const list = 'packages/node-ports/src/blocking-calls.ts';
-  const listed = "import { logFiles } from '@quorate/node-ports/internal/blocking';\nlogFiles.writeSync(2, 'a');\n";
+  const listed = "import { logFiles } from '@quorate/node-ports/blocking';\nlogFiles.writeSync(2, 'a');\n";
   const repository = inventRepository({
     [list]: '/** A reason. Used by: a.ts, gone.ts */\nexport const logFiles = fs;\nexport const bare = fs;\n',
     'apps/server/src/a.ts': `${listed}fs.statSync(path);\nconst noSync = true;\nAtomics.wait(cell, 0, 0);\n`,
@@ -110,7 +110,7 @@ it('a package may only depend on lower layers', () => {
     'packages/a/package.json': JSON.stringify({
       dependencies: { '@quorate/b': 'workspace:*', '@quorate/c': 'workspace:*', other: '1' },
       devDependencies: {
-        '@quorate/simulated-ports': 'workspace:*',
+        '@quorate/node-ports': 'workspace:*',
         '@quorate/c': 'workspace:*',
         '@quorate/d': 'workspace:*',
       },
@@ -186,30 +186,17 @@ describe('a package', () => {
   });
 });
 
-it('an internal entry point is published, imported at an exact version, and not shown to users', () => {
-  const exports = { './internal': {} };
-  const code = "import { a } from '@quorate/a/internal';";
+it('an internal package is needed at an exact version, and not shown to users', () => {
+  const code = "import { a } from '@quorate/a';";
   const dependent = (range: string) => JSON.stringify({ dependencies: { '@quorate/a': range } });
   const good = {
-    'packages/a/package.json': JSON.stringify({ exports, publishConfig: { exports } }),
-    'packages/a/src/internal.ts': '',
+    'packages/a/package.json': JSON.stringify({ name: '@quorate/a', internal: true }),
     'packages/b/package.json': dependent('workspace:*'),
     'packages/b/src/b.ts': code,
-    'packages/c/package.json': dependent('workspace:^'),
-    'packages/c/src/c.test.ts': code,
   };
-  expect(internalEntryPoints(inventRepository(good))).toEqual([]);
-  const bad = inventRepository({
-    ...good,
-    'packages/a/package.json': JSON.stringify({ exports }),
-    'packages/c/src/c.ts': code,
-    'examples/d.ts': code,
-  });
-  expect(places(internalEntryPoints(bad)).sort()).toEqual([
-    'examples/d.ts:0',
-    'packages/a/package.json:0',
-    'packages/c/package.json:0',
-  ]);
+  expect(internalPackages(inventRepository(good))).toEqual([]);
+  const bad = inventRepository({ ...good, 'packages/c/package.json': dependent('workspace:^'), 'examples/d.ts': code });
+  expect(places(internalPackages(bad)).sort()).toEqual(['examples/d.ts:0', 'packages/c/package.json:0']);
 });
 
 it('paths of a machine and registries are found', () => {

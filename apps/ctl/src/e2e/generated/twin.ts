@@ -10,9 +10,8 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 import { loadTool, runCtl } from '@quorate/ctl';
-import { losslessText } from '@quorate/ports/internal';
+import { losslessText } from '@quorate/go-text';
 import { realEtcdProgram } from '@quorate/real-etcd';
-import { programWorks } from '../../program-works.ts';
 import { MemberProcess } from '../harness.ts';
 import type { Whose } from '../run-tool.ts';
 import { ourProgram } from '../tool-names.ts';
@@ -128,7 +127,7 @@ export class Twin {
       env: {},
       interrupted: new AbortController().signal,
     };
-    const status = await runCtl(await loadTool('etcdctl', programWorks), args.map(bufferOf).map(losslessText), io);
+    const status = await runCtl(await loadTool('etcdctl'), args.map(bufferOf).map(losslessText), io);
     return { status, ...printed };
   }
 

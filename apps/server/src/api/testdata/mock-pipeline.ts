@@ -1,7 +1,7 @@
-import { nobody } from '@quorate/auth';
+import { nobody } from '@quorate/member';
 import type { Call } from '@quorate/grpc-server';
 import type { Member } from '@quorate/member';
-import type { CallIdentity } from '../call-identity.ts';
+import type { CallIdentity } from '../../auth/call-identity.ts';
 import { Pipeline } from '../pipeline.ts';
 
 export const pass = (): void => {};

@@ -1,14 +1,5 @@
-import {
-  ForwardError,
-  forwardRequest,
-  type HttpHandler,
-  type HttpOrigin,
-  HttpRouter,
-  isRpcError,
-  plainText,
-  StatusCode,
-  toEtcdError,
-} from '@quorate/grpc-server';
+import { type HttpHandler, HttpRouter, isRpcError, plainText, StatusCode, toEtcdError } from '@quorate/grpc-server';
+import { ForwardError, forwardRequest, type HttpOrigin } from '@quorate/grpc-server/http';
 import { services, WatchCreateRequest, WatchRequest } from '@quorate/protocol';
 import type { Upstream } from '../../upstream/upstream.ts';
 import type { OwnConnection } from './own-connection.ts';

@@ -1,5 +1,5 @@
 import { hostRuntime } from '@quorate/client-core';
-import type { AnswerHandler } from '@quorate/grpc-server/internal';
+import type { AnswerHandler } from '@quorate/grpc-server/client';
 import { LeaseKeepAliveResponse } from '@quorate/protocol';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Upstream } from '../../upstream/upstream.ts';

@@ -1,6 +1,6 @@
 import type { Timer, TimerClock } from '@quorate/client-core';
 import { isRpcError, RpcError, StatusCode } from '@quorate/grpc-server';
-import type { UpstreamCall } from '@quorate/grpc-server/internal';
+import type { UpstreamCall } from '@quorate/grpc-server/client';
 import type { HeaderField } from '@quorate/http2';
 import { LeaseKeepAliveRequest, LeaseKeepAliveResponse, services } from '@quorate/protocol';
 import type { Upstream } from '../../upstream/upstream.ts';

@@ -1,6 +1,6 @@
 import { type AnyMethod, RpcError, StatusCode } from '@quorate/grpc-server';
 import type { MethodDescriptor } from '@quorate/protocol';
-import { rowFor, rowOf } from '@quorate/protocol/internal';
+import { rowFor, rowOf } from '@quorate/protocol/conventions';
 import { callerOf } from '../../upstream/upstream.ts';
 import type { LeaseRule } from './lease-rules.ts';
 

@@ -1,17 +1,16 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { KeyValue, RangeResponse } from '@quorate/protocol';
 import {
   copyBytes,
   cursor,
   delimitedSize,
   fieldTag,
-  KeyValue,
-  RangeResponse,
   readLength,
   readTag,
   skipField,
   writeBytes,
   writeVarint,
-} from '@quorate/protocol';
+} from '@quorate/protocol/wire';
 
 const pairsTag = fieldTag(RangeResponse, 'kvs');
 const keyTag = fieldTag(KeyValue, 'key');

@@ -1,6 +1,6 @@
 import { hostRuntime } from '@quorate/client-core';
 import { RpcError, StatusCode } from '@quorate/grpc-server';
-import type { AnswerHandler, UpstreamCall } from '@quorate/grpc-server/internal';
+import type { AnswerHandler, UpstreamCall } from '@quorate/grpc-server/client';
 import { Event, KeyValue, ResponseHeader, WatchRequest, WatchResponse } from '@quorate/protocol';
 import type { Upstream } from '../../upstream/upstream.ts';
 

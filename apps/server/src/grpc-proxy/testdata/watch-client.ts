@@ -1,4 +1,5 @@
-import type { StreamCall, WatchSource } from '@quorate/grpc-server';
+import type { StreamCall } from '@quorate/grpc-server';
+import type { WatchSource } from '@quorate/protocol/conventions';
 import { Event } from '@quorate/protocol';
 import { clientWatches } from '../watch/client-watches.ts';
 import type { SharedWatches } from '../watch/shared-watches.ts';

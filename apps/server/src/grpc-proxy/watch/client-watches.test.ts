@@ -1,6 +1,7 @@
-import { RpcError, StatusCode, type StreamCall, type WatchSink } from '@quorate/grpc-server';
-import { NoAnswerError } from '@quorate/grpc-server/internal';
+import { RpcError, StatusCode, type StreamCall } from '@quorate/grpc-server';
+import { NoAnswerError } from '@quorate/grpc-server/client';
 import { ResponseHeader, TxnResponse } from '@quorate/protocol';
+import type { WatchSink } from '@quorate/protocol/conventions';
 import { expect, it, vi } from 'vitest';
 import { ClusterView } from '../cluster-view.ts';
 import { FakeMember } from '../testdata/fake-member.ts';

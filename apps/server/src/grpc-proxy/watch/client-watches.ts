@@ -1,18 +1,9 @@
 import { backoffMs, codeOfReason, pause, wantsToken } from '@quorate/client-core';
-import {
-  type Call,
-  isRpcError,
-  RpcError,
-  StatusCode,
-  type StreamCall,
-  type WatchBackend,
-  type WatcherOptions,
-  type WatchSink,
-  type WatchSource,
-} from '@quorate/grpc-server';
-import { NoAnswerError } from '@quorate/grpc-server/internal';
+import { type Call, isRpcError, RpcError, StatusCode, type StreamCall, type WatchBackend } from '@quorate/grpc-server';
+import { NoAnswerError } from '@quorate/grpc-server/client';
 import type { HeaderField } from '@quorate/http2';
 import { Compare, CompareResult, CompareTarget, RangeRequest, RequestOp, services } from '@quorate/protocol';
+import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol/conventions';
 import { callerOf, headersOf, meaningOf } from '../../upstream/upstream.ts';
 import { headerOf } from '../cluster-view.ts';
 import type { FollowedWatch, Follower, WatchedRange } from './follower.ts';

@@ -1,5 +1,5 @@
 import { isRpcError, type RpcError } from '@quorate/grpc-server';
-import type { UpstreamCall } from '@quorate/grpc-server/internal';
+import type { UpstreamCall } from '@quorate/grpc-server/client';
 import type { HeaderField } from '@quorate/http2';
 import { services, type WatchCreateRequest, WatchRequest } from '@quorate/protocol';
 import type { Upstream } from '../../upstream/upstream.ts';

@@ -2,7 +2,7 @@ import { backoffMs, type EtcdErrorCode, type KeySpace, type Timer } from '@quora
 import type { RpcError } from '@quorate/grpc-server';
 import type { HeaderField } from '@quorate/http2';
 import { Event, FilterType, services, WatchCreateRequest, type WatchResponse } from '@quorate/protocol';
-import { limits } from '@quorate/sharing';
+import { limits } from '@quorate/scheduler';
 import { meaningOf, timeoutSignal, type Upstream } from '../../upstream/upstream.ts';
 import type { ClusterView } from '../cluster-view.ts';
 import { type FollowedWatch, type Follower, reachedBy, type WatchedRange } from './follower.ts';

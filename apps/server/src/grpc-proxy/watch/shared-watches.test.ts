@@ -1,6 +1,6 @@
 import type { HeaderField } from '@quorate/http2';
+import { SeededRandom } from '@quorate/ports/simulated';
 import { Event } from '@quorate/protocol';
-import { SeededRandom } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
 import { ClusterView } from '../cluster-view.ts';
 import { FakeMember } from '../testdata/fake-member.ts';

@@ -1,6 +1,6 @@
 import { type KeyRange, type KeySpace, repeat, type Timer } from '@quorate/client-core';
 import { knob } from '@quorate/ports';
-import { limits } from '@quorate/sharing';
+import { limits } from '@quorate/scheduler';
 import type { Upstream } from '../../upstream/upstream.ts';
 import type { ClusterView } from '../cluster-view.ts';
 import type { Follower, WatchedRange } from './follower.ts';

@@ -1,14 +1,5 @@
-import {
-  cursor,
-  Event,
-  fieldTag,
-  KeyValue,
-  readInt64,
-  readLength,
-  readTag,
-  skipField,
-  WatchResponse,
-} from '@quorate/protocol';
+import { Event, KeyValue, WatchResponse } from '@quorate/protocol';
+import { cursor, fieldTag, readInt64, readLength, readTag, skipField } from '@quorate/protocol/wire';
 
 const eventsTag = fieldTag(WatchResponse, 'events');
 const pairTag = fieldTag(Event, 'kv');

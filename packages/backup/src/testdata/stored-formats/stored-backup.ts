@@ -1,5 +1,6 @@
 import type { Database } from '@quorate/bbolt';
-import { isTombstoneKey, KeyValue, mainOf } from '@quorate/protocol';
+import { isTombstoneKey, mainOf } from '@quorate/protocol/conventions';
+import { KeyValue } from '@quorate/protocol';
 import type { PointQuery } from '../../restore/found-point.ts';
 
 /** The key file of the encrypted recording. */

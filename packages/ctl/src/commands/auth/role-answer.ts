@@ -1,3 +1,4 @@
+import { goQuote } from '@quorate/go-text';
 import {
   AuthRoleGetResponse,
   isOpenEnd,
@@ -9,7 +10,6 @@ import {
 import { field, headerFields, messageAnswer } from '../../printing/message-answer.ts';
 import type { Answer } from '../../printing/print.ts';
 import { Name, type OutputPart, type TextWriter } from '../../printing/text-writer.ts';
-import { goQuote } from '../../text/go-quote.ts';
 
 /** A role with its permissions. */
 export function roleAnswer(role: string, response: AuthRoleGetResponse): Answer {

@@ -1,4 +1,5 @@
 import { fromKey, type KeyRange, prefix } from '@quorate/client/raw';
+import { losslessBytes } from '@quorate/go-text';
 import {
   AuthRoleGrantPermissionRequest,
   AuthRoleGrantPermissionResponse,
@@ -14,7 +15,6 @@ import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
 import { doneAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
-import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { rangeParts } from './role-answer.ts';
 import { tellWiderPermissions } from './wider-permissions.ts';
 

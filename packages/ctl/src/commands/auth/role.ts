@@ -1,3 +1,4 @@
+import { goQuote } from '@quorate/go-text';
 import {
   AuthRoleAddRequest,
   AuthRoleAddResponse,
@@ -14,7 +15,6 @@ import { badArguments } from '../../ctl-error.ts';
 import { doneAnswer, headerFields, messageAnswer } from '../../printing/message-answer.ts';
 import { print } from '../../printing/print.ts';
 import { Name } from '../../printing/text-writer.ts';
-import { goQuote } from '../../text/go-quote.ts';
 import { roleAnswer } from './role-answer.ts';
 
 const auth = services['etcdserverpb.Auth'];

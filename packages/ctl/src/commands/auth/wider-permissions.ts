@@ -7,7 +7,7 @@ import {
   PermissionTypeTable,
   services,
 } from '@quorate/protocol';
-import { keyAfter } from '@quorate/protocol/internal';
+import { keyAfter } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { CtlError } from '../../ctl-error.ts';

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { type CallOptions, type ClientOptions, prefix as keysBelow } from '@quorate/client/raw';
-import { shellWord } from '@quorate/ports/internal';
+import { shellWord } from '@quorate/go-text';
 import { CompactionRequest, DefragmentRequest, DeleteRangeRequest, RangeRequest, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';

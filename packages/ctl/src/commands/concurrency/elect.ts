@@ -1,11 +1,11 @@
 import type { ElectedLeader } from '@quorate/client';
+import { losslessBytes } from '@quorate/go-text';
 import { RangeRequest, RangeResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { explainError } from '../../connection/explain-error.ts';
 import { badArguments, CtlError } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';
-import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { rangeAnswer } from '../kv/kv-answers.ts';
 import { closeTimeoutMs, untilEnd, withSession } from './held-session.ts';
 

@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import type { HeldLock } from '@quorate/client';
-import { losslessText } from '@quorate/ports/internal';
+import { losslessBytes, losslessText } from '@quorate/go-text';
 import { RangeRequest, services } from '@quorate/protocol';
 import { jobProcesses } from '../../child/job-processes.ts';
 import { runChild } from '../../child/run-child.ts';
@@ -11,7 +11,6 @@ import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import type { CtlIo } from '../../ctl-io.ts';
 import { print } from '../../printing/print.ts';
-import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { rangeAnswer } from '../kv/kv-answers.ts';
 import { closeTimeoutMs, untilEnd, withSession } from './held-session.ts';
 

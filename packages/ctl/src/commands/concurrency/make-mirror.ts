@@ -1,5 +1,5 @@
 import { type ClientOptions, copyMirror, isEtcdError } from '@quorate/client';
-import { afterGrace } from '@quorate/protocol/internal/writing';
+import { afterGrace } from '@quorate/protocol/writing';
 import type { CommandContext } from '../../command-spec.ts';
 import { credentialsFrom, tlsOf } from '../../connection/client-settings.ts';
 import { Cluster } from '../../connection/cluster.ts';

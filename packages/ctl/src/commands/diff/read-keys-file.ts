@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
-import { type FileEntry, readEntries } from '@quorate/browsing/internal';
+import { type FileEntry, readEntries } from '@quorate/browsing/files';
 import { badArguments } from '../../ctl-error.ts';
 import type { CtlIo } from '../../ctl-io.ts';
 import { untilInterrupted } from '../../prompt/until-interrupted.ts';

@@ -1,7 +1,7 @@
 import { mkdtempDisposable, readFile, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ClusterSource, MemberView } from '@quorate/diagnosis/internal';
+import type { ClusterSource, MemberView } from '@quorate/diagnosis';
 import { expect, it } from 'vitest';
 import { memberFiles, writePrivately } from './bundle.ts';
 

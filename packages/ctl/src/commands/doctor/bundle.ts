@@ -1,13 +1,6 @@
 import { open } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
-import {
-  type ClusterSource,
-  type Finding,
-  isUnknownMethod,
-  type MemberView,
-  nameOf,
-  noted,
-} from '@quorate/diagnosis/internal';
+import { type ClusterSource, type Finding, isUnknownMethod, type MemberView, nameOf, noted } from '@quorate/diagnosis';
 
 /** Text files by their paths in the bundle. */
 export type Files = readonly (readonly [path: string, text: string])[];

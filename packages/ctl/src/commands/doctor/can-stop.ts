@@ -1,5 +1,5 @@
-import { readCluster, refusalIn, stopAnswersOf } from '@quorate/diagnosis/internal';
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { readCluster, refusalIn, stopAnswersOf } from '@quorate/diagnosis';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { CommandContext } from '../../command-spec.ts';
 import { needsOtherCertificates } from '../../connection/connection-reasons.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';

@@ -1,4 +1,4 @@
-import type { ClusterView } from '@quorate/diagnosis/internal';
+import type { ClusterView } from '@quorate/diagnosis';
 import { KeyValue, type RangeRequest, RangeResponse, ResponseHeader } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { compareWithEtcd } from './compare-with-etcd.ts';

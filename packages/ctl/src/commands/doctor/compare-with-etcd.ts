@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { type ClusterView, type Finding, found, nameOf, noted } from '@quorate/diagnosis/internal';
-import { keyText } from '@quorate/ports/internal';
+import { type ClusterView, type Finding, found, nameOf, noted } from '@quorate/diagnosis';
+import { keyText } from '@quorate/go-text';
 import { RangeRequest } from '@quorate/protocol';
-import { differingKey, guidedSections, paced } from '@quorate/protocol/internal';
+import { differingKey, guidedSections, paced } from '@quorate/protocol/conventions';
 import type { MemberSource } from './member-source.ts';
 
 /** Compactions in a row after which the comparison has got no further. */

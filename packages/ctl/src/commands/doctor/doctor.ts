@@ -1,4 +1,4 @@
-import type { ClusterSource } from '@quorate/diagnosis/internal';
+import type { ClusterSource } from '@quorate/diagnosis';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { commandFlags } from '../../connection/command-flags.ts';

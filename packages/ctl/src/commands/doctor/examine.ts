@@ -4,16 +4,14 @@ import {
   type Finding,
   findingsOf,
   found,
-  histogramOf,
   leaderlessView,
   lostQuorumPlan,
   memberIdIn,
   noted,
-  quantileBetween,
   readCluster,
-  readMetrics,
   recoveryFindingsIn,
-} from '@quorate/diagnosis/internal';
+} from '@quorate/diagnosis';
+import { histogramOf, quantileBetween, readMetrics } from '@quorate/diagnosis/metrics';
 import { compareWithEtcd } from './compare-with-etcd.ts';
 import type { EndpointMetrics, MemberSource } from './member-source.ts';
 

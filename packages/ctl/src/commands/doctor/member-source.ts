@@ -1,10 +1,10 @@
 import type { ClientOptions } from '@quorate/client/raw';
-import type { Certificate, ClusterSource, GivenEndpoint, MemberView } from '@quorate/diagnosis/internal';
-import { fromJson, gatewayMethod, toJson } from '@quorate/grpc-server/internal';
+import type { Certificate, ClusterSource, GivenEndpoint, MemberView } from '@quorate/diagnosis';
+import { keyText } from '@quorate/go-text';
+import { fromJson, gatewayMethod, toJson } from '@quorate/grpc-server/http';
 import { hostTimerMsMax } from '@quorate/ports';
-import { keyText } from '@quorate/ports/internal';
-import { hexId, type MemberListResponse, type RangeRequest, type RangeResponse, services } from '@quorate/protocol';
-import { metricsOfUnreadyMember, remoteFirst } from '@quorate/protocol/internal';
+import { type MemberListResponse, type RangeRequest, type RangeResponse, services } from '@quorate/protocol';
+import { hexId, metricsOfUnreadyMember, remoteFirst } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { fetchPage } from '../../connection/fetch-page.ts';

@@ -8,8 +8,8 @@ import {
   plural,
   stopAnswersOf,
   wayBackOf,
-} from '@quorate/diagnosis/internal';
-import { visibleText } from '@quorate/ports/internal';
+} from '@quorate/diagnosis';
+import { visibleText } from '@quorate/go-text';
 import type { GoJson } from '../../format/go-json.ts';
 import type { Examination } from './examine.ts';
 

@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { readFile } from 'node:fs/promises';
 import { endianness, networkInterfaces } from 'node:os';
-import { readUrl } from '@quorate/ports/internal';
+import { readUrl } from '@quorate/go-text';
 
 /**
  * Whether a URL is an address of this machine at which nothing listens. A firewall can refuse a connection, but it

@@ -1,11 +1,10 @@
 import type { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { checkServerName, connectTls, presentedCertificates } from '@quorate/certificates';
-import { expiriesIn, expiryOf } from '@quorate/certificates/internal';
 import { parseEndpoint, type TlsOptions } from '@quorate/client/raw';
 import { placeOf } from '@quorate/client-core';
-import type { Certificate } from '@quorate/diagnosis/internal';
-import { serverNameOf } from '@quorate/ports/internal';
+import type { Certificate } from '@quorate/diagnosis';
+import { checkServerName, connectTls, expiriesIn, expiryOf, presentedCertificates } from '@quorate/go-net';
+import { serverNameOf } from '@quorate/go-text';
 
 /**
  * The certificates that can be seen from outside a member: those that it presents at its URLs, and those that this

@@ -1,3 +1,4 @@
+import { goQuote } from '@quorate/go-text';
 import { HashKVRequest, HashKVResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';
@@ -7,7 +8,6 @@ import { grownList } from '../../format/go-json.ts';
 import { messageJson } from '../../format/message-json.ts';
 import { field, headerFields, untyped } from '../../printing/message-answer.ts';
 import { type Answer, print } from '../../printing/print.ts';
-import { goQuote } from '../../text/go-quote.ts';
 
 interface EndpointHash {
   readonly endpoint: string;

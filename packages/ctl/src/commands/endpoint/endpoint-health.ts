@@ -1,12 +1,11 @@
-import { formatGoDuration } from '@quorate/go-duration';
+import { formatGoDuration, goQuote } from '@quorate/go-text';
 import { AlarmAction, AlarmRequest, AlarmTypeTable, RangeRequest, services } from '@quorate/protocol';
-import { databaseDamagedPrefix } from '@quorate/protocol/internal';
+import { databaseDamagedPrefix } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';
 import { alreadySaid, CtlError, exitCode } from '../../ctl-error.ts';
 import { field } from '../../printing/message-answer.ts';
 import { type Answer, print } from '../../printing/print.ts';
-import { goQuote } from '../../text/go-quote.ts';
 
 interface Health {
   readonly endpoint: string;

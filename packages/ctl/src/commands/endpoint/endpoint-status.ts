@@ -1,4 +1,6 @@
-import { hexId, StatusRequest, StatusResponse, services } from '@quorate/protocol';
+import { goQuote } from '@quorate/go-text';
+import { StatusRequest, StatusResponse, services } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
@@ -7,7 +9,6 @@ import { messageJson } from '../../format/message-json.ts';
 import { field, headerFields, untyped } from '../../printing/message-answer.ts';
 import { type Answer, print } from '../../printing/print.ts';
 import type { TextWriter } from '../../printing/text-writer.ts';
-import { goQuote } from '../../text/go-quote.ts';
 import { humanBytes } from '../../text/humanize.ts';
 
 interface EndpointStatus {

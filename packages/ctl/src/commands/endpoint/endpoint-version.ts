@@ -1,4 +1,5 @@
-import { hexId, services } from '@quorate/protocol';
+import { services } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';
 import { CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';

@@ -11,19 +11,18 @@ import { type Answer, print } from '../../printing/print.ts';
 import type { OutputPart } from '../../printing/text-writer.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
 import { inSnapshotIfLarge, StallRefused } from '../usage/in-snapshot-if-large.ts';
-import type { UsageCounters } from '../usage/usage-counters.ts';
 import { eventOf } from '../watch/follow-watch.ts';
 import { versionsSinceCreation } from './versions-since-creation.ts';
 
 /** `history <key>`: prints the changes of a key, oldest first. */
-export async function history(context: CommandContext, loadCounters?: () => Promise<UsageCounters>): Promise<void> {
+export async function history(context: CommandContext): Promise<void> {
   const { args, flags, io } = context;
   const [key] = args;
   if (key === undefined || args.length > 1) throw badArguments('history takes one key');
   if (flags.isGiven('restore')) return await (await import('./restore-version.ts')).restoreVersion(context, key);
   using cluster = await Cluster.connect(context);
   try {
-    const changes = await changesOf(context, cluster, key, loadCounters);
+    const changes = await changesOf(context, cluster, key);
     if (changes.length === 0) {
       const { missingKey } = await import('./missing-key.ts');
       io.stderr.write(`${await missingKey(context, cluster, key)}\n`);
@@ -39,23 +38,18 @@ export async function history(context: CommandContext, loadCounters?: () => Prom
 }
 
 /** Everything that the server still knows: what was left at the last compaction, and all changes since. */
-async function changesOf(
-  context: CommandContext,
-  cluster: Cluster,
-  key: string,
-  loadCounters?: () => Promise<UsageCounters>,
-): Promise<readonly WatchEvent[]> {
+async function changesOf(context: CommandContext, cluster: Cluster, key: string): Promise<readonly WatchEvent[]> {
   const { io } = context;
   // The server looks through all changes of all keys.
   using _ = new ElapsedTime(io.stderr, 'searching');
   const signal = io.interrupted;
   const client = await cluster.client();
-  const copied = await inSnapshotIfLarge(context, cluster, loadCounters, (file) =>
-    file.changes(Buffer.from(key)),
-  ).catch((error: unknown) => {
-    if (!(error instanceof StallRefused)) throw error;
-    return changesWithoutWatch(context, client, key, error);
-  });
+  const copied = await inSnapshotIfLarge(context, cluster, (file) => file.changes(Buffer.from(key))).catch(
+    (error: unknown) => {
+      if (!(error instanceof StallRefused)) throw error;
+      return changesWithoutWatch(context, client, key, error);
+    },
+  );
   if (copied) return copied;
   const { revision: latest } = await client.kv.range(key, { keysOnly: true, signal });
   try {

@@ -1,6 +1,6 @@
-import { planImport, type WantedKey } from '@quorate/browsing/internal';
+import { planImport, type WantedKey } from '@quorate/browsing/files';
 import { services } from '@quorate/protocol';
-import type { PlannedWrite } from '@quorate/protocol/internal/writing';
+import type { PlannedWrite } from '@quorate/protocol/writing';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';

@@ -1,10 +1,9 @@
 import { boolFlag, intFlag, stringFlag } from '../../arguments/flag-spec.ts';
 import type { CommandSpec } from '../../command-spec.ts';
 import { allowStallFlag } from '../usage/usage-command.ts';
-import type { UsageCounters } from '../usage/usage-counters.ts';
 
 /** Our own commands for people who look after keys. etcd's tools do not have them. */
-export const keysCommands = (loadCounters?: () => Promise<UsageCounters>): readonly CommandSpec[] => [
+export const keysCommands: readonly CommandSpec[] = [
   {
     name: 'edit',
     parameters: '<key>',
@@ -27,10 +26,7 @@ export const keysCommands = (loadCounters?: () => Promise<UsageCounters>): reado
     ],
     completes: ['keys'],
     formats: ['fields', 'json', 'simple', 'yaml'],
-    load: async () => {
-      const { history } = await import('./history.ts');
-      return (context) => history(context, loadCounters);
-    },
+    load: async () => (await import('./history.ts')).history,
   },
   {
     name: 'import',
@@ -64,10 +60,7 @@ export const keysCommands = (loadCounters?: () => Promise<UsageCounters>): reado
     ],
     completes: ['keys'],
     formats: ['simple'],
-    load: async () => {
-      const { tree } = await import('./tree.ts');
-      return (context) => tree(context, loadCounters);
-    },
+    load: async () => (await import('./tree.ts')).tree,
   },
 ];
 

@@ -1,4 +1,4 @@
-import { visibleText } from '@quorate/ports/internal';
+import { visibleText } from '@quorate/go-text';
 import { RangeRequest, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { findLevel, upToSlash } from '../../completion/find-level.ts';

@@ -1,5 +1,5 @@
 import { prefix } from '@quorate/client/raw';
-import { visibleText } from '@quorate/ports/internal';
+import { visibleText } from '@quorate/go-text';
 import { RangeRequest, services } from '@quorate/protocol';
 import type { Cluster } from '../../connection/cluster.ts';
 import { CtlError } from '../../ctl-error.ts';

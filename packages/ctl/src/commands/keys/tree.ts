@@ -7,7 +7,6 @@ import { badArguments } from '../../ctl-error.ts';
 import { TextWriter } from '../../printing/text-writer.ts';
 import { visibleKey } from '../../text/visible-key.ts';
 import { inSnapshotIfLarge } from '../usage/in-snapshot-if-large.ts';
-import type { UsageCounters } from '../usage/usage-counters.ts';
 import { keyTree, treeLines } from './key-tree.ts';
 import { missingKey } from './missing-key.ts';
 
@@ -15,7 +14,7 @@ import { missingKey } from './missing-key.ts';
 const wholeStore = /^(\/(registry\/?)?)?$/;
 
 /** `tree [prefix]` */
-export async function tree(context: CommandContext, loadCounters?: () => Promise<UsageCounters>): Promise<void> {
+export async function tree(context: CommandContext): Promise<void> {
   const { args, flags, io } = context;
   const [given = ''] = args;
   if (args.length > 1) throw badArguments('tree takes one prefix');
@@ -28,7 +27,7 @@ export async function tree(context: CommandContext, loadCounters?: () => Promise
     if (wholeStore.test(given) && range === wanted) {
       // This fails for users who may read only some prefixes, which need no snapshot.
       await cluster.read(Range, RangeRequest.create({ key: range.key, countOnly: true }));
-      const copied = await inSnapshotIfLarge(context, cluster, loadCounters, (file) => file.keys());
+      const copied = await inSnapshotIfLarge(context, cluster, (file) => file.keys());
       if (copied) return copied.filter((key) => Buffer.from(key.subarray(0, given.length)).toString() === given);
     }
     return (await cluster.read(Range, RangeRequest.create({ ...range, keysOnly: true }))).kvs.map(({ key }) => key);

@@ -1,5 +1,5 @@
 import { RangeRequest, services } from '@quorate/protocol';
-import { afterGrace, describeUnwritten, type PlannedWrite, writeKeys } from '@quorate/protocol/internal/writing';
+import { afterGrace, describeUnwritten, type PlannedWrite, writeKeys } from '@quorate/protocol/writing';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { explainError } from '../../connection/explain-error.ts';

@@ -1,5 +1,5 @@
+import { doubleQuoted, goUnquote } from '@quorate/go-text';
 import { CtlError, exitCode } from '../../ctl-error.ts';
-import { doubleQuoted, goUnquote } from '../../text/go-quote.ts';
 
 /** Only spaces of ASCII end a word. As in etcdctl, a quote that is never closed is skipped. */
 const word = new RegExp(String.raw`${doubleQuoted}|'[^']*'|(?!["'])[^ \t\n\f\r]+`, 'g');

@@ -1,3 +1,4 @@
+import { goQuote } from '@quorate/go-text';
 import { DeleteRangeRequest, services } from '@quorate/protocol';
 import type { Flags } from '../../arguments/flags.ts';
 import type { CommandContext } from '../../command-spec.ts';
@@ -6,7 +7,6 @@ import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';
 import { isConfirmed } from '../../prompt/is-confirmed.ts';
 import { pause } from '../../prompt/until-interrupted.ts';
-import { goQuote } from '../../text/go-quote.ts';
 import { explainNothing } from './explain-nothing.ts';
 import { selectKeys } from './key-selection.ts';
 import { deleteAnswer } from './kv-answers.ts';

@@ -46,7 +46,7 @@ async function printRange(context: CommandContext, response: RangeResponse, valu
   const values = () => response.kvs.map(({ value }) => value);
   const out = new TextWriter();
   if (exported !== undefined) {
-    const { fileStart, linesOf } = await import('@quorate/browsing/internal');
+    const { fileStart, linesOf } = await import('@quorate/browsing/files');
     out.put(fileStart(exported));
     for (const pair of response.kvs) out.put(() => linesOf([pair], exported));
   } else if (valueOnly && format === 'yaml') {

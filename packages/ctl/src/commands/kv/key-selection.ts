@@ -1,7 +1,7 @@
 import { fromKey, type KeyRange, prefix } from '@quorate/client/raw';
+import { losslessBytes } from '@quorate/go-text';
 import type { Flags } from '../../arguments/flags.ts';
 import { badArguments } from '../../ctl-error.ts';
-import { losslessBytes } from '../../text/lossless-bytes.ts';
 
 /**
  * The keys selected by `<key> [range_end]` together with `--prefix` or `--from-key`.

@@ -1,7 +1,7 @@
 import { prefixEnd, prefix as prefixRange } from '@quorate/client/raw';
+import { losslessBytes } from '@quorate/go-text';
 import { CompareResult, CompareTarget } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
-import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { argify } from './argify.ts';
 import { parseCompare } from './parse-compare.ts';
 

@@ -1,7 +1,6 @@
+import { doubleQuoted, goUnquote, losslessBytes } from '@quorate/go-text';
 import { Compare, CompareResult, CompareTarget } from '@quorate/protocol';
 import { CtlError, exitCode } from '../../ctl-error.ts';
-import { doubleQuoted, goUnquote } from '../../text/go-quote.ts';
-import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { nearestSafe, parseInteger } from '../../text/parse-integer.ts';
 
 const results = new Map([

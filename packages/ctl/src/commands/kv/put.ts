@@ -1,4 +1,5 @@
 import { buffer } from 'node:stream/consumers';
+import { losslessBytes } from '@quorate/go-text';
 import { PutRequest, services } from '@quorate/protocol';
 import type { Flags } from '../../arguments/flags.ts';
 import type { CommandContext } from '../../command-spec.ts';
@@ -6,7 +7,6 @@ import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';
 import { untilInterrupted } from '../../prompt/until-interrupted.ts';
-import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { parseHexId } from '../../text/parse-hex-id.ts';
 import { putAnswer } from './kv-answers.ts';
 

@@ -1,4 +1,4 @@
-import { plural } from '@quorate/diagnosis/internal';
+import { plural } from '@quorate/diagnosis';
 import { services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';

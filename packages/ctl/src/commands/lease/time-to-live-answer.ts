@@ -1,9 +1,9 @@
+import { goQuote } from '@quorate/go-text';
 import { LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { grownList } from '../../format/go-json.ts';
 import { field, headerFields, leaseField, messageAnswer } from '../../printing/message-answer.ts';
 import type { Answer } from '../../printing/print.ts';
 import { Name } from '../../printing/text-writer.ts';
-import { goQuote } from '../../text/go-quote.ts';
 import { hexLease } from '../../text/hex-bytes.ts';
 import { headerBytes, headerJson } from './header-json.ts';
 

@@ -1,4 +1,5 @@
-import { hexId, Member, services } from '@quorate/protocol';
+import { Member, services } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';

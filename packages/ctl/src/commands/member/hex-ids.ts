@@ -1,4 +1,4 @@
-import { hexId } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { type GoJson, isList } from '../../format/go-json.ts';
 import type { Answer } from '../../printing/print.ts';

@@ -1,6 +1,6 @@
-import { splitNamedList } from '@quorate/ports';
-import { keyText, shellWord } from '@quorate/ports/internal';
-import { hexId, type Member, MemberAddRequest, MemberAddResponse, services } from '@quorate/protocol';
+import { keyText, shellWord, splitNamedList } from '@quorate/go-text';
+import { type Member, MemberAddRequest, MemberAddResponse, services } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';

@@ -1,7 +1,5 @@
-import { splitList } from '@quorate/ports';
-import { checkUrl } from '@quorate/ports/internal';
+import { checkUrl, splitList } from '@quorate/go-text';
 import {
-  hexId,
   MemberPromoteRequest,
   MemberPromoteResponse,
   MemberRemoveRequest,
@@ -11,6 +9,7 @@ import {
   type ResponseHeader,
   services,
 } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';

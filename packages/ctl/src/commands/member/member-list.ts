@@ -1,10 +1,11 @@
-import { hexId, type Member, MemberListRequest, MemberListResponse, services } from '@quorate/protocol';
+import { goQuote } from '@quorate/go-text';
+import { type Member, MemberListRequest, MemberListResponse, services } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { field, headerFields, idField, messageAnswer } from '../../printing/message-answer.ts';
 import { type Answer, print } from '../../printing/print.ts';
 import { Name } from '../../printing/text-writer.ts';
-import { goQuote } from '../../text/go-quote.ts';
 import { isSerializable } from '../kv/range-request.ts';
 import { withHexIds } from './hex-ids.ts';
 

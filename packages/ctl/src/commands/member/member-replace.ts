@@ -1,7 +1,8 @@
 import { setTimeout } from 'node:timers/promises';
-import { joinFlags } from '@quorate/diagnosis/internal';
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
-import { hexId, Member, MemberAddResponse, services } from '@quorate/protocol';
+import { joinFlags } from '@quorate/diagnosis';
+import { adviceOf } from '@quorate/diagnosis/conditions';
+import { Member, MemberAddResponse, services } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';

@@ -1,4 +1,5 @@
-import { hexId, MoveLeaderRequest, MoveLeaderResponse, services } from '@quorate/protocol';
+import { MoveLeaderRequest, MoveLeaderResponse, services } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError } from '../../ctl-error.ts';

@@ -1,6 +1,6 @@
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { freeBytesIn } from '@quorate/node-ports';
+import { freeBytesIn } from '@quorate/node-ports/process';
 
 /** In a file name, this is replaced with the time at which the file is created. */
 const placeholder = '{time}';

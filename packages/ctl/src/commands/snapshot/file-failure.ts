@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { shellWord } from '@quorate/go-text';
 import { DiskError, recoveryAdvice } from '@quorate/ports';
-import { shellWord } from '@quorate/ports/internal';
 import { SnapshotError } from '@quorate/snapshot';
 import { CtlError, exitCode } from '../../ctl-error.ts';
 import { systemReason } from '../../text/system-reason.ts';

@@ -1,8 +1,8 @@
 import { realpath } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { respellUrls } from '@quorate/discovery/internal';
+import { respellUrls } from '@quorate/go-net';
+import { splitList, splitNamedList } from '@quorate/go-text';
 import { NodeDisk } from '@quorate/node-ports';
-import { splitList, splitNamedList } from '@quorate/ports';
 import type { NewMemberOptions, RestoreOptions } from '@quorate/snapshot';
 import type { Flags } from '../../arguments/flags.ts';
 

@@ -1,4 +1,5 @@
-import { isStarted, type NewMemberOptions, type RestoredMember } from '@quorate/snapshot';
+import type { NewMemberOptions, RestoredMember } from '@quorate/snapshot';
+import { isStarted } from '@quorate/snapshot/cluster';
 
 /** What a restore has decided for the operator, as sentences. */
 export function restoreSummary(restored: RestoredMember, { member, initialCluster }: NewMemberOptions): string[] {

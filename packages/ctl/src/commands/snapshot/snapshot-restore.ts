@@ -1,6 +1,6 @@
-import { hexId } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { restoreSnapshot } from '@quorate/snapshot';
-import { hasMember } from '@quorate/snapshot/internal';
+import { hasMember } from '@quorate/snapshot/files';
 import type { CommandContext } from '../../command-spec.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { tell } from '../../printing/tell.ts';

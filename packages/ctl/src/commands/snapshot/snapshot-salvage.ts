@@ -1,6 +1,6 @@
 import { NodeDisk } from '@quorate/node-ports';
 import { SnapshotError } from '@quorate/snapshot';
-import { type SalvageReport, salvageSnapshot } from '@quorate/snapshot/internal';
+import { type SalvageReport, salvageSnapshot } from '@quorate/snapshot/files';
 import type { CommandContext } from '../../command-spec.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { type Answer, outputFormat, print } from '../../printing/print.ts';

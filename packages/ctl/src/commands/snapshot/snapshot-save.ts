@@ -2,7 +2,7 @@ import { mayBeStale } from '@quorate/client/raw';
 import { NodeDisk } from '@quorate/node-ports';
 import { DiskError } from '@quorate/ports';
 import { SnapshotRequest, services } from '@quorate/protocol';
-import { saveDatabaseSnapshot } from '@quorate/snapshot';
+import { saveDatabaseSnapshot } from '@quorate/snapshot/files';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { explainError, serverText } from '../../connection/explain-error.ts';

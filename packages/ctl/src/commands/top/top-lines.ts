@@ -1,6 +1,6 @@
-import { type ActivityTable, activitySummary, activityTables } from '@quorate/browsing/internal/views';
-import { keyText } from '@quorate/ports/internal';
-import type { ActivityStatusResponse } from '@quorate/protocol/internal';
+import { type ActivityTable, activitySummary, activityTables } from '@quorate/browsing/views';
+import { keyText } from '@quorate/go-text';
+import type { ActivityStatusResponse } from '@quorate/protocol';
 import type { CtlError } from '../../ctl-error.ts';
 import { displayWidth } from '../../format/table.ts';
 

@@ -1,8 +1,9 @@
 import { setTimeout } from 'node:timers/promises';
+import { keyText } from '@quorate/go-text';
 import { hostTimerMsMax } from '@quorate/ports';
-import { keyText } from '@quorate/ports/internal';
-import { hexId, services } from '@quorate/protocol';
-import type { ActivityStatusRequest, ActivityStatusResponse } from '@quorate/protocol/internal';
+import type { ActivityStatusRequest, ActivityStatusResponse } from '@quorate/protocol';
+import { services } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';
 import { CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';

@@ -1,9 +1,9 @@
-import { formatBytes, watchedBytesMax } from '@quorate/diagnosis/internal';
+import { formatBytes, watchedBytesMax } from '@quorate/diagnosis';
 import { services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
-import type { SnapshotFile, UsageCounters } from './usage-counters.ts';
+import type { IndexedFile } from './open-usage-file.ts';
 
 /** Reading the cluster itself would hold up its writes. */
 export class StallRefused extends CtlError {}
@@ -17,8 +17,7 @@ export class StallRefused extends CtlError {}
 export async function inSnapshotIfLarge<Result extends object>(
   { flags, io }: CommandContext,
   cluster: Cluster,
-  loadCounters: (() => Promise<UsageCounters>) | undefined,
-  read: (file: SnapshotFile) => Result,
+  read: (file: IndexedFile) => Result,
 ): Promise<Result | undefined> {
   const { Status } = services['quoratepb.Build'];
   const failure = await cluster.read(Status, Status.request.create()).then(
@@ -30,14 +29,14 @@ export async function inSnapshotIfLarge<Result extends object>(
   if (!isUnimplemented(failure)) return undefined;
   const usedBytes = await usedBytesOf(cluster);
   if (usedBytes !== undefined && usedBytes <= watchedBytesMax) return undefined;
-  const copied = await (await loadCounters?.())?.inSnapshot?.(await cluster.client(), io.interrupted, read);
+  const { inSnapshot } = await import('./in-snapshot.ts');
+  const copied = await inSnapshot(await cluster.client(), io.interrupted, read);
   if (typeof copied === 'object') return copied;
   if (flags.bool('allow-stall')) return undefined;
   const size = usedBytes === undefined ? 'does not tell its size' : `has ${formatBytes(usedBytes)}`;
-  const reason = copied ?? 'this program cannot read one';
   throw new StallRefused(
     exitCode.error,
-    `this etcd ${size}, and its writes could wait for seconds while this command reads it. A snapshot would spare it, but ${reason}`,
+    `this etcd ${size}, and its writes could wait for seconds while this command reads it. A snapshot would spare it, but ${copied}`,
     'Run it where a snapshot can be taken: as a user with the role root, with room in TMPDIR. To let the writes wait, add --allow-stall.',
   );
 }

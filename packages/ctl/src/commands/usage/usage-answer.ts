@@ -1,6 +1,6 @@
-import type { UsageRow, UsageView } from '@quorate/browsing/internal/views';
-import { formatBytes, formatCount } from '@quorate/diagnosis/internal';
-import { keyText } from '@quorate/ports/internal';
+import type { UsageRow, UsageView } from '@quorate/browsing/views';
+import { formatBytes, formatCount } from '@quorate/diagnosis';
+import { keyText } from '@quorate/go-text';
 import { KeyUsage, type UsageResponse } from '@quorate/protocol';
 import type { GoJson } from '../../format/go-json.ts';
 import type { Answer } from '../../printing/print.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import { usageView } from '@quorate/browsing/internal/views';
+import { usageView } from '@quorate/browsing/views';
 import { type KeyRange, prefix } from '@quorate/client/raw';
-import { keyText } from '@quorate/ports/internal';
+import { keyText } from '@quorate/go-text';
 import { RangeRequest, services, UsageRequest, type UsageResponse } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
@@ -12,21 +12,20 @@ import { outputFormat, print } from '../../printing/print.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
 import { inSnapshotIfLarge } from './in-snapshot-if-large.ts';
 import { usageAnswer } from './usage-answer.ts';
-import type { SnapshotFile, UsageCounters } from './usage-counters.ts';
 
 const limitMax = 100;
 
 const { Range } = services['etcdserverpb.KV'];
 
 /** `usage [prefix]` */
-export async function usage(context: CommandContext, loadCounters: () => Promise<UsageCounters>): Promise<void> {
+export async function usage(context: CommandContext): Promise<void> {
   const request = requestOf(context);
   const { flags } = context;
-  if (flags.isGiven('file')) return await usageOfFile(context, request, await loadCounters());
+  if (flags.isGiven('file')) return await usageOfFile(context, request);
   using cluster = await Cluster.connect(context);
   const response = await cluster.read(services['quoratepb.Usage'].Status, request).catch(async (error) => {
     if (!isUnimplemented(error)) throw error;
-    return await scan(context, cluster, request, await loadCounters()).catch((failure) => {
+    return await scan(context, cluster, request).catch((failure) => {
       throw explainError(failure, context);
     });
   });
@@ -45,28 +44,23 @@ function requestOf({ args, flags }: CommandContext): UsageRequest {
   return UsageRequest.create({ prefix: Buffer.from(args[0] ?? ''), limit, separator });
 }
 
-async function usageOfFile(context: CommandContext, request: UsageRequest, counters: UsageCounters): Promise<void> {
+async function usageOfFile(context: CommandContext, request: UsageRequest): Promise<void> {
   const path = context.flags.string('file');
   if (path === '') throw badArguments('--file must not be empty');
   outputFormat(context);
   try {
-    await using file = await counters.openFile(path);
+    const { openUsageFile } = await import('./open-usage-file.ts');
+    await using file = await openUsageFile(path);
     await show(context, file.usage(request), async (key) => file.value(key));
   } catch (error) {
     throw (await import('../snapshot/file-failure.ts')).snapshotFailure(error, path);
   }
 }
 
-async function scan(
-  context: CommandContext,
-  cluster: Cluster,
-  request: UsageRequest,
-  counters: UsageCounters,
-): Promise<UsageResponse> {
+async function scan(context: CommandContext, cluster: Cluster, request: UsageRequest): Promise<UsageResponse> {
   const { io } = context;
   using _ = new ElapsedTime(io.stderr, 'reading all keys and their history');
-  const count = (file: SnapshotFile) => file.usage(request);
-  const copied = await inSnapshotIfLarge(context, cluster, async () => counters, count);
+  const copied = await inSnapshotIfLarge(context, cluster, (file) => file.usage(request));
   if (copied) {
     const { Status } = services['etcdserverpb.Maintenance'];
     const { dbSize, dbSizeInUse, dbSizeQuota } = await cluster.read(Status, Status.request.create());
@@ -80,7 +74,8 @@ async function scan(
   // The sentence about permissions comes with the result.
   const quiet = { ...context, io: { ...io, stderr: { ...io.stderr, write: () => true } } };
   const ranges = await readAllowed(quiet, cluster, wanted, probe);
-  const response = await counters.scan(await cluster.client(), request, ranges, io.interrupted);
+  const { scanUsage } = await import('./scan-usage.ts');
+  const response = await scanUsage(await cluster.client(), request, ranges, io.interrupted);
   return { ...response, isPartial: ranges[0] !== wanted };
 }
 

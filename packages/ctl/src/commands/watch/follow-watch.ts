@@ -7,6 +7,7 @@ import {
   type WatchEvent,
   type Watcher,
 } from '@quorate/client';
+import { goQuote, losslessBytes } from '@quorate/go-text';
 import { Event, EventType, KeyValue, WatchResponse } from '@quorate/protocol';
 import type { Flags } from '../../arguments/flags.ts';
 import { runChild } from '../../child/run-child.ts';
@@ -16,8 +17,6 @@ import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { writeText } from '../../ctl-io.ts';
 import { print } from '../../printing/print.ts';
 import { untilInterrupted } from '../../prompt/until-interrupted.ts';
-import { goQuote } from '../../text/go-quote.ts';
-import { losslessBytes } from '../../text/lossless-bytes.ts';
 import { eventName, watchAnswer } from './watch-answer.ts';
 import type { WatchTarget } from './watch-arguments.ts';
 

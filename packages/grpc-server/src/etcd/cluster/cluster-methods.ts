@@ -1,4 +1,4 @@
-import { checkUrl } from '@quorate/ports/internal';
+import { checkUrl } from '@quorate/go-text';
 import { services } from '@quorate/protocol';
 import { unary } from '../../rpc/define-method.ts';
 import type { AnyMethod } from '../../rpc/method.ts';

@@ -1,4 +1,5 @@
-import { Event, KeyValue, type WatcherOptions, type WatchSink } from '@quorate/protocol';
+import { Event, KeyValue } from '@quorate/protocol';
+import type { WatcherOptions, WatchSink } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import type { WatchBackend } from '../watch/watch-backend.ts';
 import { keyEvents, untilDeleted } from './key-events.ts';

@@ -1,4 +1,5 @@
-import { Event, EventType, emptyBytes, type WatchSink } from '@quorate/protocol';
+import { Event, EventType, emptyBytes } from '@quorate/protocol';
+import type { WatchSink } from '@quorate/protocol/conventions';
 import type { Call } from '../../rpc/call.ts';
 import type { WatchBackend } from '../watch/watch-backend.ts';
 

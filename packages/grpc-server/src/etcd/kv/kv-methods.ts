@@ -1,6 +1,6 @@
 import { services } from '@quorate/protocol';
-import { rowFor, rowOf } from '@quorate/protocol/internal';
-import { Gate, type Sharing } from '@quorate/sharing';
+import { rowFor, rowOf } from '@quorate/protocol/conventions';
+import { Gate, type Sharing } from '@quorate/scheduler';
 import type { EncodedMessage } from '../../message/framing.ts';
 import { accountOf } from '../../rpc/account-of.ts';
 import { answerOneRequest, streaming, unaryEncoded } from '../../rpc/define-method.ts';

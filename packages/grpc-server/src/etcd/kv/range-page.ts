@@ -1,8 +1,7 @@
+import { KeyValue, ResponseHeader } from '@quorate/protocol';
 import {
   copyBytes,
   cursor,
-  KeyValue,
-  ResponseHeader,
   readInt64,
   readLength,
   readTag,
@@ -11,7 +10,7 @@ import {
   varintSize,
   wireType,
   writeVarint,
-} from '@quorate/protocol';
+} from '@quorate/protocol/wire';
 
 const headerTag = tagOf(1, wireType.delimited);
 const kvsTag = tagOf(2, wireType.delimited);

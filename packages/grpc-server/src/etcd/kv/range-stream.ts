@@ -1,7 +1,7 @@
 import { assert } from '@quorate/ports';
 import { emptyBytes, RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
-import { keyAfter } from '@quorate/protocol/internal';
-import type { Gate } from '@quorate/sharing';
+import { keyAfter } from '@quorate/protocol/conventions';
+import type { Gate } from '@quorate/scheduler';
 import { type EncodedMessage, isStreamed, joinMessage, type StreamedMessage } from '../../message/framing.ts';
 import type { StreamCall } from '../../rpc/call.ts';
 import { RpcError } from '../../status/rpc-error.ts';

@@ -1,5 +1,5 @@
 import { type DeleteRangeRequest, isOpenEnd, type RequestOp } from '@quorate/protocol';
-import { allAtOnce } from '@quorate/sharing';
+import { allAtOnce } from '@quorate/scheduler';
 import { etcdError } from '../etcd-errors.ts';
 import { KeyRanges } from './key-ranges.ts';
 

@@ -1,6 +1,6 @@
 import { LeaseKeepAliveResponse, LeaseLeasesResponse, LeaseTimeToLiveResponse, services } from '@quorate/protocol';
-import { encodeLongList } from '@quorate/protocol/internal';
-import type { Sharing } from '@quorate/sharing';
+import { encodeLongList } from '@quorate/protocol/wire';
+import type { Sharing } from '@quorate/scheduler';
 import { accountOf } from '../../rpc/account-of.ts';
 import { streaming, unary, unaryEncoded } from '../../rpc/define-method.ts';
 import type { AnyMethod } from '../../rpc/method.ts';

@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { services, WatchCreateRequest, type WatchSink } from '@quorate/protocol';
+import { services, WatchCreateRequest } from '@quorate/protocol';
+import type { WatchSink } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import { StatusCode } from '../../status/status-code.ts';
 import { LocalClient } from '../../testdata/local-client.ts';

@@ -1,4 +1,4 @@
-import type { WatchSink, WatchSource } from '@quorate/protocol';
+import type { WatchSink, WatchSource } from '@quorate/protocol/conventions';
 import type { Call, StreamCall } from '../../rpc/call.ts';
 
 /**

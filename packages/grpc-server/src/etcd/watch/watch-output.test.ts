@@ -1,5 +1,6 @@
-import { Event, KeyValue, services, unpackEvents, WatchCreateRequest, type WatchSink } from '@quorate/protocol';
-import { Sharing } from '@quorate/sharing';
+import { Event, KeyValue, services, WatchCreateRequest } from '@quorate/protocol';
+import { unpackEvents, type WatchSink } from '@quorate/protocol/conventions';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { StatusCode } from '../../status/status-code.ts';
 import { LocalClient } from '../../testdata/local-client.ts';

@@ -1,5 +1,6 @@
 import { InvariantError } from '@quorate/ports';
-import type { PackedEvents, ResponseHeader, StreamedEvents } from '@quorate/protocol';
+import type { ResponseHeader } from '@quorate/protocol';
+import type { PackedEvents, StreamedEvents } from '@quorate/protocol/conventions';
 import { type EncodedMessage, messageBytes } from '../../message/framing.ts';
 import type { StreamCall } from '../../rpc/call.ts';
 import { RpcError } from '../../status/rpc-error.ts';

@@ -1,18 +1,16 @@
+import { emptyBytes, type ResponseHeader, WatchResponse } from '@quorate/protocol';
+import type { PackedEvents } from '@quorate/protocol/conventions';
 import {
   cursor,
   delimitedSize,
-  emptyBytes,
-  type PackedEvents,
-  type ResponseHeader,
   readLength,
   tagOf,
   varintSizeBigint,
-  WatchResponse,
   wireType,
   writeBytes,
   writeVarint,
   writeVarintBigint,
-} from '@quorate/protocol';
+} from '@quorate/protocol/wire';
 
 const watchIdTag = tagOf(2, wireType.varint);
 const eventsTag = tagOf(11, wireType.delimited);

@@ -1,11 +1,5 @@
-import {
-  EventType,
-  FilterType,
-  services,
-  unpackEvents,
-  type WatchCreateRequest,
-  type WatchRequest,
-} from '@quorate/protocol';
+import { EventType, FilterType, services, type WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
+import { unpackEvents } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import { StatusCode } from '../../status/status-code.ts';
 import { LocalClient, type LocalStream } from '../../testdata/local-client.ts';

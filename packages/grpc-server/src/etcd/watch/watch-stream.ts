@@ -1,15 +1,7 @@
 import { type Http2Timer, systemClock } from '@quorate/http2';
-import {
-  FilterType,
-  isOpenEnd,
-  type PackedEvents,
-  type StreamedEvents,
-  type WatchCreateRequest,
-  type WatchRequest,
-  type WatchSink,
-  type WatchSource,
-} from '@quorate/protocol';
-import type { Holding, Slices } from '@quorate/sharing';
+import { FilterType, isOpenEnd, type WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
+import type { PackedEvents, StreamedEvents, WatchSink, WatchSource } from '@quorate/protocol/conventions';
+import type { Holding, Slices } from '@quorate/scheduler';
 import { accountOf } from '../../rpc/account-of.ts';
 import type { StreamCall } from '../../rpc/call.ts';
 import type { StreamReceiver } from '../../rpc/method.ts';

@@ -1,4 +1,5 @@
-import { Event, EventType, type KeyValue, type WatcherOptions, type WatchSink, type WatchSource } from '@quorate/protocol';
+import { Event, EventType, type KeyValue } from '@quorate/protocol';
+import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol/conventions';
 import type { WatchBackend } from '../../etcd/watch/watch-backend.ts';
 import { type FakeStore, inRange } from './fake-store.ts';
 

@@ -1,6 +1,7 @@
 import { silentLogger } from '@quorate/ports';
 import { ConfChange, ConfChangeType } from '@quorate/protocol';
-import { type ClusterMember, clusterMember, encodeMember } from '@quorate/snapshot';
+import { clusterMember } from '@quorate/snapshot';
+import { type ClusterMember, encodeMember } from '@quorate/snapshot/cluster';
 import { expect, it, vi } from 'vitest';
 import type { BootedLog } from '../boot-log.ts';
 import { bootstrapOf, successorOfFounder, successorOfRemoved } from './bootstrap.ts';

@@ -1,6 +1,7 @@
-import { shellWord } from '@quorate/ports/internal';
-import { ConfChange, hexId } from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot';
+import { shellWord } from '@quorate/go-text';
+import { ConfChange } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { membershipChangeOf } from '../../state/cluster/membership.ts';
 import { hasRun, isMarkedForPromotion } from '../../state/cluster/successor.ts';
 import type { BootedLog } from '../boot-log.ts';

@@ -1,5 +1,5 @@
 import type { Logger } from '@quorate/ports';
-import type { ClusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 
 /** What a member without a usable log works with. */
 export interface Joiner {

@@ -1,6 +1,7 @@
 import { silentLogger } from '@quorate/ports';
-import { SeededRandom } from '@quorate/simulated-ports';
-import { type ClusterMember, clusterMember, encodeMember } from '@quorate/snapshot';
+import { SeededRandom } from '@quorate/ports/simulated';
+import { clusterMember } from '@quorate/snapshot';
+import { type ClusterMember, encodeMember } from '@quorate/snapshot/cluster';
 import { expect, it, vi } from 'vitest';
 import { successorOf } from '../../state/cluster/successor.ts';
 import { TestCluster, type TestMember } from '../../testdata/test-cluster.ts';

@@ -1,7 +1,7 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { assert, pause } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot';
+import { hexId } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { hasWal } from '@quorate/wal';
 import { hasRun, successorOf } from '../../state/cluster/successor.ts';
 import { problemIn } from '../../state/database-damage.ts';

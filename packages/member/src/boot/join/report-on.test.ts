@@ -1,4 +1,5 @@
-import { type ClusterMember, clusterMember } from '@quorate/snapshot';
+import { clusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { expect, it } from 'vitest';
 import { successorOf } from '../../state/cluster/successor.ts';
 import { reportOn, type Survey } from './report-on.ts';

@@ -1,4 +1,4 @@
-import type { ClusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { hasRun, isMarkedForPromotion, successorOf } from '../../state/cluster/successor.ts';
 import type { Findings } from '../decide.ts';
 import type { ClusterView, MarkerFile } from './joiner.ts';

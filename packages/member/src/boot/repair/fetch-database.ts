@@ -1,17 +1,12 @@
 import { createHash } from 'node:crypto';
 import { Database, type OpeningScan, type ReadTransaction } from '@quorate/bbolt';
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { assert, type Disk, pause } from '@quorate/ports';
 import { ConfChange, EntryType, KeyValue } from '@quorate/protocol';
-import { repairsMaxDefault } from '@quorate/protocol/internal';
-import {
-  type ClusterMember,
-  decodeMember,
-  findReceivedDatabase,
-  loadNewestSnapFile,
-  saveReceivedDatabase,
-} from '@quorate/snapshot';
-import { decodeMembershipStore, trailerBytes } from '@quorate/snapshot/internal';
+import { repairsMaxDefault } from '@quorate/protocol/conventions';
+import { loadNewestSnapFile } from '@quorate/snapshot';
+import { type ClusterMember, decodeMember, decodeMembershipStore } from '@quorate/snapshot/cluster';
+import { findReceivedDatabase, saveReceivedDatabase, trailerBytes } from '@quorate/snapshot/files';
 import { clusterVersionKey, storageVersionKey } from '../../state/cluster/cluster-store.ts';
 import { membershipChangeOf } from '../../state/cluster/membership.ts';
 import { ConsistentIndex } from '../../state/consistent-index.ts';

@@ -1,7 +1,7 @@
 import { Database } from '@quorate/bbolt';
+import { SimulatedDisk } from '@quorate/ports/simulated';
 import { ConfState } from '@quorate/protocol';
-import { SimulatedDisk } from '@quorate/simulated-ports';
-import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot';
+import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot/cluster';
 import { expect, it } from 'vitest';
 import { memberOf } from '../../testdata/test-cluster.ts';
 import { correctFetchedMembers, fetchedMembership } from './fetched-members.ts';

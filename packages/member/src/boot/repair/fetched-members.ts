@@ -1,7 +1,8 @@
 import { Database } from '@quorate/bbolt';
 import type { Disk } from '@quorate/ports';
-import { type ConfState, hexId } from '@quorate/protocol';
-import { type ClusterMember, encodeMember } from '@quorate/snapshot';
+import type { ConfState } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
+import { type ClusterMember, encodeMember } from '@quorate/snapshot/cluster';
 import { confStateOf, isJoint } from '../../state/cluster/correct-members.ts';
 
 /** What another member's database says about the members. It comes without the log that could correct it. */

@@ -1,5 +1,5 @@
+import { SeededRandom } from '@quorate/ports/simulated';
 import { PutRequest } from '@quorate/protocol';
-import { SeededRandom } from '@quorate/simulated-ports';
 import { describe, expect, it } from 'vitest';
 import {
   coldValue,

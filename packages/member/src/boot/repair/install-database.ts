@@ -1,7 +1,8 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { DiskError, mark } from '@quorate/ports';
 import { RaftSnapshot } from '@quorate/protocol';
-import { encodeMembershipStore, saveSnapFile } from '@quorate/snapshot';
+import { saveSnapFile } from '@quorate/snapshot';
+import { encodeMembershipStore } from '@quorate/snapshot/cluster';
 import { FatalMemberError, mismatchAdvice } from '../../state/member-error.ts';
 import type { MemberFiles } from '../boot-log.ts';
 import type { BootOptions } from '../boot-options.ts';

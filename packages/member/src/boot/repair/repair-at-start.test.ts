@@ -1,6 +1,6 @@
 import { silentLogger } from '@quorate/ports';
-import { revisionKey } from '@quorate/protocol';
-import type { SimulatedDisk } from '@quorate/simulated-ports';
+import type { SimulatedDisk } from '@quorate/ports/simulated';
+import { revisionKey } from '@quorate/protocol/conventions';
 import { expect, it, vi } from 'vitest';
 import {
   coldValue,

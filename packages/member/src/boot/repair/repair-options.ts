@@ -1,4 +1,4 @@
-import type { ClusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { Damage } from '../../state/database-damage.ts';
 import type { MemberHash } from '../../state/hash-comparison.ts';
 

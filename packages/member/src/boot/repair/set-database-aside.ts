@@ -1,4 +1,4 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { BootOptions } from '../boot-options.ts';
 import type { DataLayout } from '../data-layout.ts';
 import type { RecoveryState } from '../recovery-state.ts';

@@ -1,4 +1,4 @@
-import { exponentialBackoffMs } from '@quorate/protocol/internal';
+import { exponentialBackoffMs } from '@quorate/ports';
 
 /** A pause that doubles each time it begins, and is short again after a calm spell. In monotonic milliseconds. */
 export class Backoff {

@@ -1,5 +1,6 @@
-import { formatGoDuration } from '@quorate/go-duration';
-import { hexId, MessageType, type RaftMessage } from '@quorate/protocol';
+import { formatGoDuration } from '@quorate/go-text';
+import { MessageType, type RaftMessage } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { MemberOptions } from '../member-options.ts';
 
 export type HeartbeatWatchOptions = Pick<MemberOptions, 'clock' | 'logger' | 'measures' | 'heartbeatMs'>;

@@ -1,4 +1,4 @@
-import { hexId } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { RawNode } from '@quorate/raft';
 import type { Membership } from '../../state/cluster/membership.ts';
 import { MemberError } from '../../state/member-error.ts';

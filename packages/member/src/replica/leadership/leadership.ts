@@ -1,5 +1,6 @@
 import type { Timer } from '@quorate/ports';
-import { hexId, MessageType, type RaftMessage } from '@quorate/protocol';
+import { MessageType, type RaftMessage } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { none, type Role, type SoftState } from '@quorate/raft';
 import type { MemberOptions } from '../member-options.ts';
 
@@ -88,20 +89,12 @@ export class Leadership {
     return this.#changes;
   }
 
-  /**
-   * How often a leader was replaced without having handed over.
-   *
-   * @internal
-   */
+  /** How often a leader was replaced without having handed over. */
   get failoversSeen(): number {
     return this.#failovers;
   }
 
-  /**
-   * Call it with each message from another member.
-   *
-   * @internal
-   */
+  /** Call it with each message from another member. */
   received({ type, term, context }: RaftMessage): void {
     if (type === MessageType.MsgTimeoutNow) this.#handoverTerm = term + 1;
     // Only the campaign after a handover has a context.

@@ -1,6 +1,6 @@
 import type { Timer } from '@quorate/ports';
 import { MessageType, type RaftMessage } from '@quorate/protocol';
-import { setStanding } from '@quorate/protocol/internal';
+import { setStanding } from '@quorate/protocol/conventions';
 import type { MemoryStorage, RawNode } from '@quorate/raft';
 import type { RaftLoop } from '../loop/raft-loop.ts';
 import type { MemberOptions } from '../member-options.ts';

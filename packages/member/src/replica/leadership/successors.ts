@@ -1,5 +1,5 @@
 import type { RaftMessage } from '@quorate/protocol';
-import { standingIn } from '@quorate/protocol/internal';
+import { standingIn } from '@quorate/protocol/conventions';
 import type { RawNode } from '@quorate/raft';
 import type { MemberOptions } from '../member-options.ts';
 import type { PeerTransport } from '../peers/peer-transport.ts';

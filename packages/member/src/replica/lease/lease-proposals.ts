@@ -1,7 +1,9 @@
-import { type AuthStore, nobody, root } from '@quorate/auth';
-import type { Checkpoint, Lessor } from '@quorate/lease';
 import { mark } from '@quorate/ports';
 import { LeaseCheckpointRequest, LeaseRevokeRequest } from '@quorate/protocol';
+import { nobody, root } from '../../state/auth/caller.ts';
+import type { AuthStore } from '../../state/auth/store/auth-store.ts';
+import type { Lessor } from '../../state/lease/lessor/lessor.ts';
+import type { Checkpoint } from '../../state/lease/lessor/lessor-options.ts';
 import type { MemberMeasures } from '../../state/member-measures.ts';
 import type { RaftLoop } from '../loop/raft-loop.ts';
 import type { EntrySupport } from '../version/entry-support.ts';

@@ -1,6 +1,7 @@
-import { LeaseError, type Lessor } from '@quorate/lease';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { expect, it, vi } from 'vitest';
+import { LeaseError } from '../../state/lease/lease-error.ts';
+import type { Lessor } from '../../state/lease/lessor/lessor.ts';
 import type { Leadership } from '../leadership/leadership.ts';
 import { LeaseRequests, type LeaseRequestsOptions } from './lease-requests.ts';
 

@@ -1,6 +1,6 @@
-import type { Lessor } from '@quorate/lease';
 import { type FailpointName, knob, pause } from '@quorate/ports';
-import { Gate, limits } from '@quorate/sharing';
+import { Gate, limits } from '@quorate/scheduler';
+import type { Lessor } from '../../state/lease/lessor/lessor.ts';
 import { MemberError, type MemberErrorCode } from '../../state/member-error.ts';
 import type { Leadership } from '../leadership/leadership.ts';
 import type { MemberOptions } from '../member-options.ts';

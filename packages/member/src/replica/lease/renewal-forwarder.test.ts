@@ -1,4 +1,4 @@
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import type { RenewalOutcome } from '../peers/peer-transport.ts';
 import { type LeaderKind, RenewalForwarder } from './renewal-forwarder.ts';

@@ -1,5 +1,5 @@
 import { type Clock, knob, mark } from '@quorate/ports';
-import { limits } from '@quorate/sharing';
+import { limits } from '@quorate/scheduler';
 import { MemberError } from '../../state/member-error.ts';
 import type { RemoteMembers, RenewalOutcome } from '../peers/peer-transport.ts';
 

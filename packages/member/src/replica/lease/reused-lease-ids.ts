@@ -1,7 +1,7 @@
-import type { Lessor } from '@quorate/lease';
 import { EntryType } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
 import { type LoggedRequest, unwrapRequest } from '../../state/entry/request-envelope.ts';
+import type { Lessor } from '../../state/lease/lessor/lessor.ts';
 import type { WritePath } from '../write-path/write-path.ts';
 
 export interface ReusedLeaseIdsOptions {

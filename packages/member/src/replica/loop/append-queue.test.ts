@@ -1,5 +1,5 @@
+import { VirtualClock } from '@quorate/ports/simulated';
 import { Entry, type HardState, MessageType, RaftMessage } from '@quorate/protocol';
-import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { AppendQueue } from './append-queue.ts';
 

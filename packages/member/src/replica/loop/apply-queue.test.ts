@@ -1,5 +1,5 @@
+import { VirtualClock } from '@quorate/ports/simulated';
 import { Entry, EntryType } from '@quorate/protocol';
-import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it, vi } from 'vitest';
 import { ApplyQueue } from './apply-queue.ts';
 

@@ -1,6 +1,6 @@
 import { type Failpoints, knob } from '@quorate/ports';
 import { type Entry, EntryType } from '@quorate/protocol';
-import type { Turns } from '@quorate/sharing';
+import type { Turns } from '@quorate/scheduler';
 
 /** Batches are gathered up to this many entries, whose records one wait for the disk can bring into memory. */
 const gatheredEntries = knob('gatheredEntries', 256, 1);

@@ -1,11 +1,11 @@
 import { silentLogger } from '@quorate/ports';
 import { ConfState } from '@quorate/protocol';
 import { MemoryStorage, RawNode } from '@quorate/raft';
-import { limits, type Sharing } from '@quorate/sharing';
+import { limits, type Sharing } from '@quorate/scheduler';
 import { Applier } from '../../state/apply/applier.ts';
-import { Permissions } from '../../state/apply/permissions.ts';
 import { SlowApplies } from '../../state/apply/slow-applies.ts';
 import { SpaceQuota } from '../../state/apply/space-quota.ts';
+import { Permissions } from '../../state/auth/entry-permissions.ts';
 import type { LoggedRequest } from '../../state/entry/request-envelope.ts';
 import { MemberMeasures } from '../../state/member-measures.ts';
 import { MemberState } from '../../state/member-state.ts';

@@ -1,11 +1,11 @@
-import { nobody } from '@quorate/auth';
 import { DatabaseError } from '@quorate/bbolt';
 import { StoreError } from '@quorate/mvcc-store';
 import { silentLogger } from '@quorate/ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { DeleteRangeRequest, Entry, EntryType, InternalRaftRequest, PutRequest } from '@quorate/protocol';
-import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { SlowApplies } from '../../state/apply/slow-applies.ts';
+import { nobody } from '../../state/auth/caller.ts';
 import { FatalMemberError, MemberError } from '../../state/member-error.ts';
 import { MemberMeasures } from '../../state/member-measures.ts';
 import type { Write } from '../write-path/write.ts';

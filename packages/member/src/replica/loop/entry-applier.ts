@@ -1,8 +1,9 @@
 import { StoreError } from '@quorate/mvcc-store';
-import { ConfChange, ConfChangeV2, type Entry, EntryType, hexId, RequestError } from '@quorate/protocol';
+import { ConfChange, ConfChangeV2, type Entry, EntryType, RequestError } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { none, type RawNode } from '@quorate/raft';
-import { limits } from '@quorate/sharing';
-import type { ClusterMember } from '@quorate/snapshot';
+import { limits } from '@quorate/scheduler';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { appliedRequestText, appliedResponseText } from '../../state/apply/applied-text.ts';
 import type { Applier } from '../../state/apply/applier.ts';
 import type { SlowApplies } from '../../state/apply/slow-applies.ts';

@@ -1,8 +1,8 @@
 import type { FailpointName, Failpoints } from '@quorate/ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { Entry, type HardState, MessageType, RaftMessage } from '@quorate/protocol';
 import { localAppendThread, localApplyThread, MemoryStorage, type RawNode, type Ready } from '@quorate/raft';
-import { Sharing } from '@quorate/sharing';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { Sharing } from '@quorate/scheduler';
 import { describe, expect, it } from 'vitest';
 import { RaftLoop, type RaftLoopDelegate } from './raft-loop.ts';
 

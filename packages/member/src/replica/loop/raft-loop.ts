@@ -18,7 +18,7 @@ import {
   type Ready,
   type SoftState,
 } from '@quorate/raft';
-import { limits, type Sharing } from '@quorate/sharing';
+import { limits, type Sharing } from '@quorate/scheduler';
 import type { MemberOptions } from '../member-options.ts';
 import { AppendQueue, hardStateOf } from './append-queue.ts';
 import { ApplyQueue } from './apply-queue.ts';

@@ -1,7 +1,7 @@
+import { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { ConfState, Entry, MessageType, RaftMessage, RaftSnapshot, SnapshotMetadata } from '@quorate/protocol';
 import { MemoryStorage, RawNode } from '@quorate/raft';
-import { Sharing } from '@quorate/sharing';
-import { SeededRandom, VirtualClock } from '@quorate/simulated-ports';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { RaftLoop } from './raft-loop.ts';
 

@@ -1,6 +1,7 @@
 import { silentLogger } from '@quorate/ports';
-import { VirtualClock } from '@quorate/simulated-ports';
-import { type ClusterMember, clusterMember } from '@quorate/snapshot';
+import { VirtualClock } from '@quorate/ports/simulated';
+import { clusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { expect, it } from 'vitest';
 import { Membership } from '../../state/cluster/membership.ts';
 import { MembershipRequests, type MembershipRequestsOptions } from './membership-requests.ts';

@@ -1,8 +1,10 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { pause } from '@quorate/ports';
-import { type ConfChange, ConfChangeType, hexId } from '@quorate/protocol';
+import { type ConfChange, ConfChangeType } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { RawNode } from '@quorate/raft';
-import { type ClusterMember, clusterMember, encodeConfigChangeContext, encodeMember } from '@quorate/snapshot';
+import { clusterMember } from '@quorate/snapshot';
+import { type ClusterMember, encodeConfigChangeContext, encodeMember } from '@quorate/snapshot/cluster';
 import type { Membership } from '../../state/cluster/membership.ts';
 import { MemberError } from '../../state/member-error.ts';
 import type { Leadership } from '../leadership/leadership.ts';

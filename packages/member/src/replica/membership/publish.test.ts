@@ -1,5 +1,5 @@
 import { pause, silentLogger } from '@quorate/ports';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { MemberError } from '../../state/member-error.ts';
 import { TestCluster, type TestMember } from '../../testdata/test-cluster.ts';

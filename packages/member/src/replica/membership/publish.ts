@@ -1,5 +1,6 @@
 import { pause } from '@quorate/ports';
-import { ClusterMemberAttrSetRequest, hexId, MemberAttributes } from '@quorate/protocol';
+import { ClusterMemberAttrSetRequest, MemberAttributes } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import { MemberError } from '../../state/member-error.ts';
 import type { MemberOptions } from '../member-options.ts';
 

@@ -1,5 +1,5 @@
 import { ConfChange, ConfChangeType, Entry, EntryType, MessageType, RaftMessage } from '@quorate/protocol';
-import { decodeMember } from '@quorate/snapshot';
+import { decodeMember } from '@quorate/snapshot/cluster';
 import { expect, it } from 'vitest';
 import { membershipChangeOf } from '../../state/cluster/membership.ts';
 import { memberOf, TestCluster, type TestMember } from '../../testdata/test-cluster.ts';

@@ -1,6 +1,6 @@
 import type { RangeHash } from '@quorate/mvcc-store';
 import { type Clock, pause } from '@quorate/ports';
-import { hexId, parseHexId } from '@quorate/protocol';
+import { hexId, parseHexId } from '@quorate/protocol/conventions';
 import type { RecoveryState } from '../../boot/recovery-state.ts';
 import type { MemberHash, Provenance } from '../../state/hash-comparison.ts';
 import { MemberError } from '../../state/member-error.ts';
@@ -35,13 +35,13 @@ export class Agreement {
     users: new Set(),
     leases: new Set(),
   };
-  /** @internal The members that a majority with this one has outvoted, or that were removed during a dispute. */
+  /** The members that a majority with this one has outvoted, or that were removed during a dispute. */
   readonly overruledIds = new Set<bigint>();
   /** A range in which another member has found this one to differ, until this one compares it too. */
   doubted: RangeHash | undefined;
   /** The latest compaction that another member has asked with. It fails on a member that has lost revisions. */
   askedFloor = 0;
-  /** @internal Asks the reachable members for their {@link digests}. Rejects if one of them does not respond. */
+  /** Asks the reachable members for their {@link digests}. Rejects if one of them does not respond. */
   readonly othersDigests: () => Promise<readonly (string | undefined)[]>;
   readonly #state: MemberState;
   readonly #clock: Clock;
@@ -78,7 +78,7 @@ export class Agreement {
   }
 
   /**
-   * @internal Throws if a majority has other data. The status is Unavailable, on which clients repeat a read or a watch
+   * Throws if a majority has other data. The status is Unavailable, on which clients repeat a read or a watch
    * at another member.
    */
   requireNotOutvoted(): void {
@@ -87,7 +87,7 @@ export class Agreement {
       throw new MemberError('unhealthy', { detail: `a majority has outvoted this member: ${found?.problem}` });
   }
 
-  /** @internal Throws in the same way if this member is outvoted, or has a {@link dispute}. */
+  /** Throws in the same way if this member is outvoted, or has a {@link dispute}. */
   requireUndisputed(): void {
     this.requireNotOutvoted();
     const { dispute } = this;
@@ -95,7 +95,7 @@ export class Agreement {
   }
 
   /**
-   * @internal Whether this member, or one that it reaches, has found other data at `id`, and no majority has decided.
+   * Whether this member, or one that it reaches, has found other data at `id`, and no majority has decided.
    * The others count because this member may have been down then, or may have copied their keys since.
    */
   async mayBeRight(id: bigint): Promise<boolean> {

@@ -1,5 +1,6 @@
-import { AlarmType, hexId, type SnapshotBody } from '@quorate/protocol';
-import { snapshotBlobs, trailerBytes } from '@quorate/snapshot';
+import { AlarmType } from '@quorate/protocol';
+import { hexId, type SnapshotBody } from '@quorate/protocol/conventions';
+import { snapshotBlobs, trailerBytes } from '@quorate/snapshot/files';
 import type { DatabaseRequest } from '../../boot/repair/repair-options.ts';
 import type { MemberState } from '../../state/member-state.ts';
 

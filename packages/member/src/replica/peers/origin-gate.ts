@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
-import { foundingTerm } from '@quorate/protocol';
-import { revisionOfFingerprint } from '@quorate/snapshot/internal';
+import { adviceOf } from '@quorate/diagnosis/conditions';
+import { foundingTerm } from '@quorate/protocol/conventions';
+import { revisionOfFingerprint } from '@quorate/snapshot/cluster';
 import { isUnused } from '../../boot/boot-log.ts';
 import type { BootedMember } from '../../boot/open-state.ts';
 import {

@@ -1,4 +1,4 @@
-import type { ClusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { PeerAddress } from '../../boot/join/joiner.ts';
 import type { MembershipChange } from '../../state/cluster/membership.ts';
 import type { PeerTransport } from './peer-transport.ts';
@@ -48,7 +48,6 @@ export class PeerDirectory {
     this.#urlsOf = urlsOf;
   }
 
-  /** @internal */
   get isRedirected(): boolean {
     return this.#urlsOf !== storedUrls;
   }

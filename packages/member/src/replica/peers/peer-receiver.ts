@@ -1,4 +1,5 @@
-import { MessageType, type PeerHandler, type RaftMessage } from '@quorate/protocol';
+import { MessageType, type RaftMessage } from '@quorate/protocol';
+import type { PeerHandler } from '@quorate/protocol/conventions';
 import type { Lifecycle } from '../lifecycle.ts';
 import type { ReplicaParts } from '../replica-parts.ts';
 

@@ -1,5 +1,6 @@
-import type { PeerHandler, RaftMessage, SnapshotBody } from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot';
+import type { RaftMessage } from '@quorate/protocol';
+import type { PeerHandler, SnapshotBody } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 
 /**
  * Connects this member with the others. Delivery is best effort, as raft expects: a message may be lost, duplicated or

@@ -1,4 +1,4 @@
-import { formatGoDuration } from '@quorate/go-duration';
+import { formatGoDuration } from '@quorate/go-text';
 import type { Timer } from '@quorate/ports';
 import { MemberError } from '../../state/member-error.ts';
 import type { MemberOptions } from '../member-options.ts';

@@ -1,4 +1,4 @@
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { LaggingMembers } from './lagging-members.ts';
 

@@ -62,7 +62,7 @@ export class LaggingMembers {
     return this.#lagging.get(id)?.hasDatabase ?? false;
   }
 
-  /** @internal Index of the last database that a member was sent while it lags, or 0. */
+  /** Index of the last database that a member was sent while it lags, or 0. */
   databaseIndex(id: bigint): number {
     return this.#lagging.get(id)?.databaseIndex ?? 0;
   }

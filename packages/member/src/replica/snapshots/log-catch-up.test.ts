@@ -1,6 +1,6 @@
 import { pause, silentLogger } from '@quorate/ports';
 import { RaftMessage } from '@quorate/protocol';
-import { Sharing } from '@quorate/sharing';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it, vi } from 'vitest';
 import { TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
 import { LogCatchUp } from './log-catch-up.ts';

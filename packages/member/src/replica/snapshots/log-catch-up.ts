@@ -1,9 +1,10 @@
 import { mark, pause } from '@quorate/ports';
-import { type Entry, hexId, MessageType, type RaftMessage } from '@quorate/protocol';
+import { type Entry, MessageType, type RaftMessage } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { MemoryStorage, RawNode } from '@quorate/raft';
-import { limits } from '@quorate/sharing';
+import { limits } from '@quorate/scheduler';
 import { defaultSegmentBytes } from '@quorate/wal';
-import { committedEntries, segmentsWith } from '@quorate/wal/internal';
+import { committedEntries, segmentsWith } from '@quorate/wal/segments';
 import type { DataLayout } from '../../boot/data-layout.ts';
 import { installedBytesPerMsMin, type MemberState } from '../../state/member-state.ts';
 import type { RaftLoop } from '../loop/raft-loop.ts';

@@ -1,8 +1,8 @@
 import { silentLogger } from '@quorate/ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { ConfState, Entry } from '@quorate/protocol';
 import { MemoryStorage } from '@quorate/raft';
-import { limits } from '@quorate/sharing';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { limits } from '@quorate/scheduler';
 import { defaultSegmentBytes } from '@quorate/wal';
 import { expect, it } from 'vitest';
 import { LogSnapshots, type LogSnapshotsOptions } from './log-snapshots.ts';

@@ -1,6 +1,6 @@
 import { mark } from '@quorate/ports';
 import type { MemoryStorage, RawNode } from '@quorate/raft';
-import { limits, type MemoryLimit } from '@quorate/sharing';
+import { limits, type MemoryLimit } from '@quorate/scheduler';
 import { defaultSegmentBytes, type Wal } from '@quorate/wal';
 import { type MemberState, spareDiskBytesMin } from '../../state/member-state.ts';
 import type { MemberOptions } from '../member-options.ts';
@@ -89,7 +89,7 @@ export class LogSnapshots {
   }
 
   /**
-   * @internal Drops the entries up to `index` from memory, so that a member that lacks them gets the database. Does
+   * Drops the entries up to `index` from memory, so that a member that lacks them gets the database. Does
    * nothing while they are not applied, or a snapshot is being created.
    */
   async dropThrough(index: number): Promise<void> {
@@ -99,7 +99,7 @@ export class LogSnapshots {
     if (index >= storage.firstIndex() && index <= storage.snapshot().metadata.index) storage.compact(index);
   }
 
-  /** @internal Makes a snapshot due that includes the entry which is being applied. */
+  /** Makes a snapshot due that includes the entry which is being applied. */
   coverCurrentEntry(): void {
     this.#wantedIndex = this.#options.state.consistentIndex.index + 1;
   }

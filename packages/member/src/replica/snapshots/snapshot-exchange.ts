@@ -1,15 +1,10 @@
 import { DiskError, mark } from '@quorate/ports';
-import { emptyBytes, hexId, type RaftMessage, RaftSnapshot } from '@quorate/protocol';
-import type { KnownMembers } from '@quorate/snapshot';
-import {
-  encodeMembershipStore,
-  findReceivedDatabase,
-  purgeReceivedDatabases,
-  purgeSnapFiles,
-  saveReceivedDatabase,
-  saveSnapFile,
-} from '@quorate/snapshot';
-import { decodeMembershipStore } from '@quorate/snapshot/internal';
+import { emptyBytes, type RaftMessage, RaftSnapshot } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
+import { purgeSnapFiles, saveSnapFile } from '@quorate/snapshot';
+import type { KnownMembers } from '@quorate/snapshot/cluster';
+import { decodeMembershipStore, encodeMembershipStore } from '@quorate/snapshot/cluster';
+import { findReceivedDatabase, purgeReceivedDatabases, saveReceivedDatabase } from '@quorate/snapshot/files';
 import type { Wal } from '@quorate/wal';
 import type { DataLayout } from '../../boot/data-layout.ts';
 import type { RecoveryState } from '../../boot/recovery-state.ts';

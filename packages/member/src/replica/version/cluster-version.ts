@@ -1,16 +1,15 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { Periodic } from '@quorate/ports';
+import { ClusterVersionSetRequest, DowngradeInfoSetRequest } from '@quorate/protocol';
 import {
-  ClusterVersionSetRequest,
   clusterVersionMin,
   compareVersions,
-  DowngradeInfoSetRequest,
   etcdApiVersion,
   etcdVersion,
   formatMinorVersion,
   parseVersion,
-} from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot';
+} from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { ClusterStore } from '../../state/cluster/cluster-store.ts';
 import type { Membership } from '../../state/cluster/membership.ts';
 import type { Applied } from '../../state/entry/applied-results.ts';

@@ -1,6 +1,6 @@
 import { pause } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
-import { type ClusterMember, isStarted } from '@quorate/snapshot';
+import { hexId } from '@quorate/protocol/conventions';
+import { type ClusterMember, isStarted } from '@quorate/snapshot/cluster';
 import type { Membership } from '../../state/cluster/membership.ts';
 import type { RequestKind } from '../../state/entry/request-envelope.ts';
 import { MemberError } from '../../state/member-error.ts';
@@ -93,7 +93,7 @@ export class EntrySupport {
     return this.possibleEtcds35().length > 0;
   }
 
-  /** @internal The members that run etcd 3.5, or may. */
+  /** The members that run etcd 3.5, or may. */
   possibleEtcds35(): readonly ClusterMember[] {
     return this.#options.state.clusterStore.clusterVersion?.startsWith('3.5.') ? this.#possibleEtcds() : [];
   }
@@ -125,7 +125,7 @@ export class EntrySupport {
     return this.#findOld(kind) === undefined;
   }
 
-  /** @internal Whether a member can apply entries of this kind; undefined if it has not connected yet. */
+  /** Whether a member can apply entries of this kind; undefined if it has not connected yet. */
   canApply(id: bigint, kind: RequestKind): boolean | undefined {
     const { memberId, state, transport } = this.#options;
     const newer = newerKinds.get(kind);

@@ -7,7 +7,7 @@ import {
   type RaftMessage,
   RevisionRaiseRequest,
 } from '@quorate/protocol';
-import { clockedRevisionMin, revisionAfterRestore, revisionJump } from '@quorate/protocol/internal';
+import { clockedRevisionMin, revisionAfterRestore, revisionJump } from '@quorate/protocol/conventions';
 import { restoreSnapshot } from '@quorate/snapshot';
 import { expect, it } from 'vitest';
 import { isRaise } from '../../state/entry/request-envelope.ts';

@@ -1,16 +1,14 @@
 import { pause } from '@quorate/ports';
+import { type Entry, EntryType, MessageType, type RaftMessage, RevisionRaiseRequest } from '@quorate/protocol';
 import {
-  type Entry,
-  EntryType,
+  clockedRevisionMin,
   foundingTerm,
   hexId,
-  MessageType,
-  type RaftMessage,
-  RevisionRaiseRequest,
-} from '@quorate/protocol';
-import { clockedRevisionMin, revisionAfterRestore, revisionJump } from '@quorate/protocol/internal';
+  revisionAfterRestore,
+  revisionJump,
+} from '@quorate/protocol/conventions';
 import type { RawNode } from '@quorate/raft';
-import { awaitsRaise, revisionOfFingerprint } from '@quorate/snapshot/internal';
+import { awaitsRaise, revisionOfFingerprint } from '@quorate/snapshot/cluster';
 import type { BootedMember } from '../../boot/open-state.ts';
 import { hasRun } from '../../state/cluster/successor.ts';
 import { isRaise } from '../../state/entry/request-envelope.ts';

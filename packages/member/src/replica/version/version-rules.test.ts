@@ -1,5 +1,5 @@
 import { silentLogger } from '@quorate/ports';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { describe, expect, it } from 'vitest';
 import { ClusterVersion, type ClusterVersionOptions } from './cluster-version.ts';
 import { decideClusterVersion, isDowngraded, loweredVersion } from './version-rules.ts';

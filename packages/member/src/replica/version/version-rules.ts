@@ -5,7 +5,7 @@ import {
   formatVersion,
   parseVersion,
   type SemanticVersion,
-} from '@quorate/protocol';
+} from '@quorate/protocol/conventions';
 
 function oldest(versions: readonly (string | undefined)[]): SemanticVersion | undefined {
   let result: SemanticVersion | undefined;

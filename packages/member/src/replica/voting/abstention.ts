@@ -1,6 +1,6 @@
 import { assert, mark } from '@quorate/ports';
-import { foundingTerm, MessageType, RaftMessage } from '@quorate/protocol';
-import { announcedLogEnd, type LogEnd, logEndAnnouncement } from '@quorate/protocol/internal';
+import { MessageType, RaftMessage } from '@quorate/protocol';
+import { announcedLogEnd, foundingTerm, type LogEnd, logEndAnnouncement } from '@quorate/protocol/conventions';
 import type { RawNode } from '@quorate/raft';
 import type { BootedMember } from '../../boot/open-state.ts';
 import { hasRun } from '../../state/cluster/successor.ts';

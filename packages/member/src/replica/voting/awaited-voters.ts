@@ -1,6 +1,6 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { RepeatedWarning } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { BootedMember } from '../../boot/open-state.ts';
 import type { Doubt } from '../../boot/statuses.ts';
 import type { MemberOptions } from '../member-options.ts';

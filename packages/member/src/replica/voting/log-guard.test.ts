@@ -1,6 +1,6 @@
+import { SeededRandom } from '@quorate/ports/simulated';
 import { ConfState, Entry, MessageType, RaftMessage, RaftSnapshot, SnapshotMetadata } from '@quorate/protocol';
 import { MemoryStorage, RawNode } from '@quorate/raft';
-import { SeededRandom } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { LogGuard } from './log-guard.ts';
 

@@ -1,5 +1,6 @@
 import { mark, recoveryAdvice } from '@quorate/ports';
-import { foundingTerm, hexId, MessageType, type RaftMessage } from '@quorate/protocol';
+import { MessageType, type RaftMessage } from '@quorate/protocol';
+import { foundingTerm, hexId } from '@quorate/protocol/conventions';
 import type { RawNode } from '@quorate/raft';
 import type { BootedMember } from '../../boot/open-state.ts';
 import { FatalMemberError, IncompleteLogError, MemberError } from '../../state/member-error.ts';

@@ -1,6 +1,6 @@
 import { RepeatedWarning } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot';
+import { hexId } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { hasRun } from '../../state/cluster/successor.ts';
 import type { MemberOptions } from '../member-options.ts';
 

@@ -1,6 +1,6 @@
 import { Periodic } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
-import type { LogEnd } from '@quorate/protocol/internal';
+import type { LogEnd } from '@quorate/protocol/conventions';
+import { hexId } from '@quorate/protocol/conventions';
 import type { RawNode } from '@quorate/raft';
 import type { BootedMember } from '../../boot/open-state.ts';
 import type { Lifecycle } from '../lifecycle.ts';

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import type { Disk } from '@quorate/ports';
-import { hexId, parseHexId } from '@quorate/protocol';
-import type { LogEnd } from '@quorate/protocol/internal';
-import { readFile } from '@quorate/snapshot/internal';
+import type { LogEnd } from '@quorate/protocol/conventions';
+import { hexId, parseHexId } from '@quorate/protocol/conventions';
+import { readFile } from '@quorate/snapshot/files';
 import type { BootedMember } from '../../boot/open-state.ts';
 import { originOf } from '../../boot/settle-origin.ts';
 import { isBehind } from './voting-rule.ts';

@@ -1,4 +1,4 @@
-import type { LogEnd } from '@quorate/protocol/internal';
+import type { LogEnd } from '@quorate/protocol/conventions';
 import type { MemoryStorage } from '@quorate/raft';
 
 /**

@@ -1,10 +1,10 @@
-import type { Caller } from '@quorate/auth';
 import type { Store } from '@quorate/mvcc-store';
 import type { DeleteRangeRequest, TxnRequest } from '@quorate/protocol';
-import { type Account, limits } from '@quorate/sharing';
+import { type Account, limits } from '@quorate/scheduler';
 import type { AlarmRegistry } from '../../state/alarm-registry.ts';
-import type { Permissions } from '../../state/apply/permissions.ts';
 import { costOf, type ProposeAlarm, type SpaceQuota } from '../../state/apply/space-quota.ts';
+import type { Caller } from '../../state/auth/caller.ts';
+import type { Permissions } from '../../state/auth/entry-permissions.ts';
 import type { LoggedRequests, RequestKind } from '../../state/entry/request-envelope.ts';
 import { MemberError } from '../../state/member-error.ts';
 import type { EntrySupport } from '../version/entry-support.ts';

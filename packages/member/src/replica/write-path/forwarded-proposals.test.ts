@@ -1,6 +1,6 @@
+import { VirtualClock } from '@quorate/ports/simulated';
 import { Entry, RaftMessage } from '@quorate/protocol';
 import { RaftError, type RawNode } from '@quorate/raft';
-import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { ForwardedProposals } from './forwarded-proposals.ts';
 

@@ -1,6 +1,6 @@
 import { mark } from '@quorate/ports';
 import type { RaftMessage } from '@quorate/protocol';
-import { type ProposalId, proposalIdIn } from '@quorate/protocol/internal';
+import { type ProposalId, proposalIdIn } from '@quorate/protocol/conventions';
 import { isConfChange, RaftError, type RawNode } from '@quorate/raft';
 import type { MemberOptions } from '../member-options.ts';
 import { isTooEarlyForConfChange } from './conf-change-turn.ts';

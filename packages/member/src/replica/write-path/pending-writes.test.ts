@@ -1,7 +1,7 @@
-import { nobody } from '@quorate/auth';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { InternalRaftRequest, PutRequest } from '@quorate/protocol';
-import { VirtualClock } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
+import { nobody } from '../../state/auth/caller.ts';
 import { MemberError } from '../../state/member-error.ts';
 import { PendingWrites } from './pending-writes.ts';
 import type { Write } from './write.ts';

@@ -1,5 +1,5 @@
 import type { Clock, Timer } from '@quorate/ports';
-import { cursor } from '@quorate/protocol';
+import { cursor } from '@quorate/protocol/wire';
 import { findRequestId } from '../../state/entry/request-envelope.ts';
 import { MemberError } from '../../state/member-error.ts';
 import { BacklogLimit } from './backlog-limit.ts';

@@ -1,10 +1,10 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
+import { keyText } from '@quorate/go-text';
 import type { Store } from '@quorate/mvcc-store';
-import { recordOverheadBytes } from '@quorate/mvcc-store/internal';
+import { recordOverheadBytes } from '@quorate/mvcc-store/structures';
 import type { Logger } from '@quorate/ports';
-import { keyText } from '@quorate/ports/internal';
 import type { PrefixQuotaUsage, PutRequest, RequestOp, TxnRequest } from '@quorate/protocol';
-import { startsWith } from '@quorate/protocol/internal';
+import { startsWith } from '@quorate/protocol/conventions';
 import type { RequestKind } from '../../state/entry/request-envelope.ts';
 import { MemberError } from '../../state/member-error.ts';
 import type { PrefixQuota } from '../../state/state-options.ts';

@@ -1,5 +1,5 @@
+import { SeededRandom } from '@quorate/ports/simulated';
 import { MessageType, PutRequest, type RaftMessage } from '@quorate/protocol';
-import { SeededRandom } from '@quorate/simulated-ports';
 import { expect, it } from 'vitest';
 import { TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
 import type { MemberOptions } from '../member-options.ts';

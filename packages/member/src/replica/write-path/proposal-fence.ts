@@ -1,6 +1,6 @@
 import { mark, type Random } from '@quorate/ports';
 import { type Entry, EntryType, MessageType, RaftMessage } from '@quorate/protocol';
-import { setProposalId } from '@quorate/protocol/internal';
+import { setProposalId } from '@quorate/protocol/conventions';
 import type { RawNode } from '@quorate/raft';
 import type { Write } from './write.ts';
 

@@ -1,7 +1,7 @@
-import { nobody } from '@quorate/auth';
 import { PutRequest } from '@quorate/protocol';
 import { type BasicStatus, none, RaftError, type RawNode } from '@quorate/raft';
 import { expect, it } from 'vitest';
+import { nobody } from '../../state/auth/caller.ts';
 import { ProposalQueue } from './proposal-queue.ts';
 import type { Write } from './write.ts';
 

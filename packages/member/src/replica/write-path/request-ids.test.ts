@@ -1,5 +1,5 @@
 import type { Random } from '@quorate/ports';
-import { SeededRandom } from '@quorate/simulated-ports';
+import { SeededRandom } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { RequestIds } from './request-ids.ts';
 

@@ -1,7 +1,7 @@
-import { type Caller, nobody } from '@quorate/auth';
 import { ConfChange } from '@quorate/protocol';
 import type { RawNode } from '@quorate/raft';
-import type { ClusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
+import { type Caller, nobody } from '../../state/auth/caller.ts';
 import type { AppliedResults } from '../../state/entry/applied-results.ts';
 import { portableRequest } from '../../state/entry/portable-request.ts';
 import { type LoggedRequests, type RequestKind, wrapRequest } from '../../state/entry/request-envelope.ts';

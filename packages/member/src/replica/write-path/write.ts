@@ -1,6 +1,6 @@
-import type { Caller } from '@quorate/auth';
 import type { ConfChange } from '@quorate/protocol';
-import type { Account } from '@quorate/sharing';
+import type { Account } from '@quorate/scheduler';
+import type { Caller } from '../../state/auth/caller.ts';
 import type { LoggedRequests, RequestKind } from '../../state/entry/request-envelope.ts';
 
 /** Receives the outcome of a write: one of the two methods is called, once. */

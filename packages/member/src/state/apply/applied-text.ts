@@ -1,5 +1,6 @@
-import { responseSize } from '@quorate/mvcc-store';
-import { hex16, InternalRaftRequest, requestText } from '@quorate/protocol';
+import { responseSize } from '@quorate/mvcc-store/responses';
+import { InternalRaftRequest } from '@quorate/protocol';
+import { hex16, requestText } from '@quorate/protocol/conventions';
 import type { AppliedResults } from '../entry/applied-results.ts';
 import type { LoggedRequest } from '../entry/request-envelope.ts';
 

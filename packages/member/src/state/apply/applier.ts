@@ -7,12 +7,12 @@ import {
   type LeaseGrantRequest,
   type RevisionRaiseRequest,
 } from '@quorate/protocol';
+import type { Permissions } from '../auth/entry-permissions.ts';
 import { hasRun } from '../cluster/successor.ts';
 import type { AppliedResults } from '../entry/applied-results.ts';
 import type { LoggedRequest, RequestKind } from '../entry/request-envelope.ts';
 import { MemberError } from '../member-error.ts';
 import type { MemberState } from '../member-state.ts';
-import type { Permissions } from './permissions.ts';
 import { reportAlarm } from './report-alarm.ts';
 import { costOf, type ProposeAlarm, type SpaceQuota } from './space-quota.ts';
 

@@ -1,4 +1,4 @@
-import { stateOf } from '@quorate/mvcc-store/internal';
+import { stateOf } from '@quorate/mvcc-store/structures';
 import { DeleteRangeRequest, type Entry, EntryType, type RequestOp } from '@quorate/protocol';
 import { unwrapRequest } from '../entry/request-envelope.ts';
 import type { MemberState } from '../member-state.ts';

@@ -1,5 +1,5 @@
 import { type Entry, EntryType } from '@quorate/protocol';
-import type { MemberList, PublishedAttributes } from '@quorate/snapshot';
+import type { MemberList, PublishedAttributes } from '@quorate/snapshot/cluster';
 import { unwrapRequest } from '../entry/request-envelope.ts';
 import type { MemberState } from '../member-state.ts';
 import { publishedWith } from './v2-request.ts';

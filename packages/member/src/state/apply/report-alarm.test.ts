@@ -1,4 +1,4 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { silentLogger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType } from '@quorate/protocol';
 import { expect, it } from 'vitest';

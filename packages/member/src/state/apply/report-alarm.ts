@@ -1,8 +1,9 @@
-import { adviceOf, corruptionAdvice, spaceAdvice } from '@quorate/diagnosis/internal/conditions';
-import type { CountedUsage } from '@quorate/mvcc-store';
+import { adviceOf, corruptionAdvice, spaceAdvice } from '@quorate/diagnosis/conditions';
+import { keyText } from '@quorate/go-text';
+import type { CountedUsage } from '@quorate/mvcc-store/structures';
 import type { Logger } from '@quorate/ports';
-import { keyText } from '@quorate/ports/internal';
-import { type AlarmMember, AlarmType, AlarmTypeTable, hexId } from '@quorate/protocol';
+import { type AlarmMember, AlarmType, AlarmTypeTable } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { MemberState } from '../member-state.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { formatGoDuration } from '@quorate/go-duration';
+import { formatGoDuration } from '@quorate/go-text';
 import type { Logger } from '@quorate/ports';
 import type { MemberMeasures } from '../member-measures.ts';
 

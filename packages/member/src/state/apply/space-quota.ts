@@ -1,6 +1,6 @@
-import { leaseGrantCost, putCost, txnCost } from '@quorate/mvcc-store';
+import { leaseGrantCost, putCost, txnCost } from '@quorate/mvcc-store/responses';
 import { AlarmAction, AlarmRequest, AlarmType, type PutRequest, type TxnRequest } from '@quorate/protocol';
-import type { Sharing } from '@quorate/sharing';
+import type { Sharing } from '@quorate/scheduler';
 import type { LoggedRequests, RequestKind } from '../entry/request-envelope.ts';
 import type { MemberState } from '../member-state.ts';
 

@@ -1,5 +1,5 @@
 import type { V2Request } from '@quorate/protocol';
-import { decodeAttributesJson } from '@quorate/snapshot';
+import { decodeAttributesJson } from '@quorate/snapshot/cluster';
 import type { MemberState } from '../member-state.ts';
 
 const attributesPath = /^\/0\/members\/([0-9a-f]{1,16})\/attributes$/;

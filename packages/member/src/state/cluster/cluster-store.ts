@@ -1,7 +1,7 @@
 import type { Backend } from '@quorate/mvcc-store';
-import { compareVersions, etcdVersion, formatMinorVersion, hexId, parseVersion } from '@quorate/protocol';
-import type { MemberList } from '@quorate/snapshot';
-import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot';
+import { compareVersions, etcdVersion, formatMinorVersion, hexId, parseVersion } from '@quorate/protocol/conventions';
+import type { MemberList } from '@quorate/snapshot/cluster';
+import { type ClusterMember, decodeMember, encodeMember } from '@quorate/snapshot/cluster';
 import { FatalMemberError } from '../member-error.ts';
 import type { Membership } from './membership.ts';
 

@@ -1,6 +1,7 @@
 import type { Logger } from '@quorate/ports';
-import { ConfState, hexId } from '@quorate/protocol';
-import { type ClusterMember, encodeMember } from '@quorate/snapshot';
+import { ConfState } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
+import { type ClusterMember, encodeMember } from '@quorate/snapshot/cluster';
 import { FatalMemberError } from '../member-error.ts';
 import type { MemberState } from '../member-state.ts';
 import type { LoggedMembers, StoredMembers } from './logged-members.ts';

@@ -1,5 +1,5 @@
 import { ConfChange, ConfChangeType, ConfState, Entry, EntryType } from '@quorate/protocol';
-import { encodeMember } from '@quorate/snapshot';
+import { encodeMember } from '@quorate/snapshot/cluster';
 import { expect, it } from 'vitest';
 import { additionOf, promotionOf, removalOf } from '../../replica/membership/membership-requests.ts';
 import { memberOf } from '../../testdata/test-cluster.ts';

@@ -1,6 +1,6 @@
 import { ConfChange, ConfChangeType, type ConfState, type Entry, EntryType } from '@quorate/protocol';
-import type { MemberList } from '@quorate/snapshot';
-import { type ClusterMember, clusterMember } from '@quorate/snapshot';
+import { clusterMember } from '@quorate/snapshot';
+import type { ClusterMember, MemberList } from '@quorate/snapshot/cluster';
 import { type MembershipChange, membershipChangeOf } from './membership.ts';
 import { type Misfiling, trackMisfiled } from './misfiled-roles.ts';
 

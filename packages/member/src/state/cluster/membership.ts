@@ -1,6 +1,7 @@
 import { Listeners } from '@quorate/ports';
 import { type ConfChange, ConfChangeType } from '@quorate/protocol';
-import { type ClusterMember, clusterMember, decodeConfigChangeContext, decodeMember } from '@quorate/snapshot';
+import { clusterMember } from '@quorate/snapshot';
+import { type ClusterMember, decodeConfigChangeContext, decodeMember } from '@quorate/snapshot/cluster';
 import { MemberError } from '../member-error.ts';
 import type { Misfiling } from './misfiled-roles.ts';
 

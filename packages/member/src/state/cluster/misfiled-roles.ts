@@ -1,5 +1,5 @@
 import { type ConfChange, ConfChangeType } from '@quorate/protocol';
-import { decodeConfigChangeContext, decodeMember } from '@quorate/snapshot';
+import { decodeConfigChangeContext, decodeMember } from '@quorate/snapshot/cluster';
 
 /**
  * etcd before 3.5.31, and early releases of 3.6, take a member's role from the entry of `member update`, and leave it

@@ -1,5 +1,6 @@
-import { hexId } from '@quorate/protocol';
-import { type ClusterMember, clusterMember, memberIdFromPeerUrls } from '@quorate/snapshot';
+import { hexId } from '@quorate/protocol/conventions';
+import { clusterMember } from '@quorate/snapshot';
+import { type ClusterMember, memberIdFromPeerUrls } from '@quorate/snapshot/cluster';
 
 /** "prom". The two halves of a marked id differ by exactly these bits, as do those of one in 2^32 other ids. */
 const promotionMark = 0x70726f6dn;

@@ -1,6 +1,6 @@
-import type { AuthRequestKind, AuthResults } from '@quorate/auth';
 import type { DeleteRangeResult, PutResult, TxnResult } from '@quorate/mvcc-store';
 import type { AlarmMember, Entry } from '@quorate/protocol';
+import type { AuthRequestKind, AuthResults } from '../auth/store/auth-requests.ts';
 import type { RequestKind } from './request-envelope.ts';
 
 /** Part of the result of every applied request. */

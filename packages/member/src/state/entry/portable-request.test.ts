@@ -1,6 +1,6 @@
-import { nobody } from '@quorate/auth';
 import { Compare, DeleteRangeRequest, PutRequest, RangeRequest, type RequestOp, TxnRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
+import { nobody } from '../auth/caller.ts';
 import { portableRequest } from './portable-request.ts';
 import { unwrapRequest, wrapRequest } from './request-envelope.ts';
 

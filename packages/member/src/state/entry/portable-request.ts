@@ -1,15 +1,5 @@
-import {
-  DeleteRangeRequest,
-  delimitedSize,
-  emptyBytes,
-  fieldTag,
-  type RequestOp,
-  recursionLimit,
-  TxnRequest,
-  tagOf,
-  wireType,
-  writeVarint,
-} from '@quorate/protocol';
+import { DeleteRangeRequest, emptyBytes, type RequestOp, recursionLimit, TxnRequest } from '@quorate/protocol';
+import { delimitedSize, fieldTag, tagOf, wireType, writeVarint } from '@quorate/protocol/wire';
 import type { LoggedRequests, RequestKind } from './request-envelope.ts';
 
 /** Txns in txns that every release can decode. Each level is two messages, and the last one's operations count too. */

@@ -1,14 +1,14 @@
-import { nobody } from '@quorate/auth';
 import {
   AuthEnableRequest,
-  ByteQueue,
   InternalRaftRequest,
   PutRequest,
   RangeRequest,
   RequestHeader,
   V2Request,
 } from '@quorate/protocol';
+import { ByteQueue } from '@quorate/protocol/wire';
 import { describe, expect, it } from 'vitest';
+import { nobody } from '../auth/caller.ts';
 import { requestIdOf, unwrapRequest, wrapRequest } from './request-envelope.ts';
 
 const put = PutRequest.create({ key: Buffer.from('k'), value: Buffer.from('v'.repeat(300)), lease: 7n });

@@ -1,16 +1,11 @@
-import { type AuthRequests, type Caller, nobody } from '@quorate/auth';
 import {
   type AlarmRequest,
-  allocate,
   type ClusterMemberAttrSetRequest,
   type ClusterVersionSetRequest,
   type CompactionRequest,
-  copyBytes,
-  cursor,
   DecodeError,
   type DeleteRangeRequest,
   type DowngradeInfoSetRequest,
-  delimitedSize,
   emptyBytes,
   InternalRaftRequest,
   type LeaseCheckpointRequest,
@@ -19,22 +14,30 @@ import {
   type PutRequest,
   RequestHeader,
   type RevisionRaiseRequest,
+  type TxnRequest,
+  V2Request,
+} from '@quorate/protocol';
+import {
+  allocate,
+  copyBytes,
+  cursor,
+  delimitedSize,
   readLength,
   readTag,
+  readTxnRequest,
   readVarint64,
   skipField,
-  type TxnRequest,
   tagOf,
   takeRoom,
-  V2Request,
   varintSize,
   varintSize64,
   wireType,
   writeBytes,
   writeVarint,
   writeVarint64,
-} from '@quorate/protocol';
-import { readTxnRequest } from '@quorate/protocol/internal';
+} from '@quorate/protocol/wire';
+import { type Caller, nobody } from '../auth/caller.ts';
+import type { AuthRequests } from '../auth/store/auth-requests.ts';
 
 /** The requests that go through the log, by their field in InternalRaftRequest. */
 export interface LoggedRequests extends AuthRequests {

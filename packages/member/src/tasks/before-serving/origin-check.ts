@@ -1,7 +1,7 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { assert, type Clock, type Logger, Periodic, RepeatedWarning } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot';
+import { hexId } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { urlsOf } from '../../boot/join/bootstrap.ts';
 import type { Callers, InitialCluster, PeerAddress } from '../../boot/join/joiner.ts';
 import { selfIn } from '../../boot/join/report-on.ts';

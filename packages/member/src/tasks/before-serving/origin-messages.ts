@@ -1,7 +1,7 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
-import { shellCommand } from '@quorate/ports/internal';
-import { hexId } from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot';
+import { adviceOf } from '@quorate/diagnosis/conditions';
+import { shellCommand } from '@quorate/go-text';
+import { hexId } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { dataDiffers, describeOrigin } from '../../boot/origin.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { Yielding } from './origin-rule.ts';

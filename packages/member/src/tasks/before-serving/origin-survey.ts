@@ -1,4 +1,4 @@
-import { revisionOfFingerprint } from '@quorate/snapshot/internal';
+import { revisionOfFingerprint } from '@quorate/snapshot/cluster';
 import type { ClusterView, JoinPeers, PeerAddress } from '../../boot/join/joiner.ts';
 import { selfIn } from '../../boot/join/report-on.ts';
 import { dataDiffers, decodeOrigin, type ShownOrigin } from '../../boot/origin.ts';

@@ -1,6 +1,6 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
+import { shellCommand } from '@quorate/go-text';
 import { type Clock, type Logger, pause } from '@quorate/ports';
-import { shellCommand } from '@quorate/ports/internal';
 import type { InitialCluster } from '../../boot/join/joiner.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { FatalMemberError } from '../../state/member-error.ts';

@@ -1,6 +1,6 @@
 import { type Clock, type Logger, Periodic, pause } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot';
+import { hexId } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { InitialCluster } from '../../boot/join/joiner.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { FatalMemberError } from '../../state/member-error.ts';

@@ -1,6 +1,6 @@
 import { StoreError } from '@quorate/mvcc-store';
 import { silentLogger } from '@quorate/ports';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { describe, expect, it } from 'vitest';
 import { AutoCompactor } from './auto-compactor.ts';
 import { PeriodicSchedule } from './periodic-schedule.ts';

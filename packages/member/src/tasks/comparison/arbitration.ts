@@ -1,5 +1,5 @@
 import type { Clock } from '@quorate/ports';
-import { exponentialBackoffMs } from '@quorate/protocol/internal';
+import { exponentialBackoffMs } from '@quorate/ports';
 import type { Replica } from '../../replica/replica.ts';
 import type { Comparison } from './comparison.ts';
 

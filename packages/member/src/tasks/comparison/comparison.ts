@@ -1,8 +1,7 @@
 import type { CompactionHash } from '@quorate/mvcc-store';
 import { type Clock, type Logger, pause } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
-import { readCompactMarks } from '@quorate/protocol/internal';
-import type { ClusterMember } from '@quorate/snapshot';
+import { hexId, readCompactMarks } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { RangeQuestion } from '../../replica/peers/agreement.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { type Compared, judge, type MemberHash, type Opinion } from '../../state/hash-comparison.ts';

@@ -1,9 +1,9 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { CompactionHash } from '@quorate/mvcc-store';
-import { Periodic, pause } from '@quorate/ports';
-import { AlarmAction, AlarmRequest, AlarmType, hexId } from '@quorate/protocol';
-import { exponentialBackoffMs, patientHashMs } from '@quorate/protocol/internal';
-import type { ClusterMember } from '@quorate/snapshot';
+import { exponentialBackoffMs, Periodic, pause } from '@quorate/ports';
+import { AlarmAction, AlarmRequest, AlarmType } from '@quorate/protocol';
+import { hexId, patientHashMs } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { Replica } from '../../replica/replica.ts';
 import type { Compared, Provenance } from '../../state/hash-comparison.ts';
 import { FatalMemberError } from '../../state/member-error.ts';

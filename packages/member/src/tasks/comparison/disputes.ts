@@ -1,7 +1,7 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { RevisionRange } from '@quorate/mvcc-store';
 import { assert, type Logger } from '@quorate/ports';
-import { hexId, parseHexId } from '@quorate/protocol';
+import { hexId, parseHexId } from '@quorate/protocol/conventions';
 import type { Replica } from '../../replica/replica.ts';
 import type { Compared } from '../../state/hash-comparison.ts';
 

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import type { Store } from '@quorate/mvcc-store';
 import { type Clock, pause } from '@quorate/ports';
 import { KeyValue, type RangeRequest, type RangeResponse } from '@quorate/protocol';
-import { guidedSections, keysIn, paced, type ReadRange } from '@quorate/protocol/internal';
-import type { ClusterMember } from '@quorate/snapshot';
+import { guidedSections, keysIn, paced, type ReadRange } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 
 /** How to compare with members that run etcd. They serve nobody while they hash, so their keys are read instead. */
 export interface EtcdPeers {

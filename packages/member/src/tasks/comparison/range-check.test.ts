@@ -1,14 +1,7 @@
 import { silentLogger } from '@quorate/ports';
-import {
-  AlarmType,
-  CompactionRequest,
-  KeyValue,
-  mainOf,
-  type RangeRequest,
-  RangeResponse,
-  revisionKey,
-} from '@quorate/protocol';
-import { readFile } from '@quorate/snapshot/internal';
+import { AlarmType, CompactionRequest, KeyValue, type RangeRequest, RangeResponse } from '@quorate/protocol';
+import { mainOf, revisionKey } from '@quorate/protocol/conventions';
+import { readFile } from '@quorate/snapshot/files';
 import { expect, it, vi } from 'vitest';
 import { SnapshotExchange } from '../../replica/snapshots/snapshot-exchange.ts';
 import { checkDatabase } from '../../state/member-state.ts';

@@ -1,5 +1,5 @@
 import type { Logger } from '@quorate/ports';
-import type { ClusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { RangeQuestion } from '../../replica/peers/agreement.ts';
 import type { Replica } from '../../replica/replica.ts';
 import type { MemberHash } from '../../state/hash-comparison.ts';

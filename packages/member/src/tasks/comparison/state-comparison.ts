@@ -1,7 +1,7 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { Logger } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot';
+import { hexId } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { StatePart } from '../../replica/peers/agreement.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { judge, type Provenance } from '../../state/hash-comparison.ts';

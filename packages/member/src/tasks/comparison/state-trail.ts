@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { hexId } from '@quorate/protocol';
+import { hexId } from '@quorate/protocol/conventions';
 import type { ClusterView } from '../../boot/join/joiner.ts';
 import type { Replica } from '../../replica/replica.ts';
 

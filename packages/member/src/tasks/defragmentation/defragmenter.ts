@@ -1,4 +1,4 @@
-import { formatGoDuration } from '@quorate/go-duration';
+import { formatGoDuration } from '@quorate/go-text';
 import type { Clock, Logger } from '@quorate/ports';
 import type { Replica } from '../../replica/replica.ts';
 

@@ -1,7 +1,6 @@
-import { adviceOf } from '@quorate/diagnosis/internal/conditions';
-import { mark, type Timer } from '@quorate/ports';
-import { exponentialBackoffMs } from '@quorate/protocol/internal';
-import type { ClusterMember } from '@quorate/snapshot';
+import { adviceOf } from '@quorate/diagnosis/conditions';
+import { exponentialBackoffMs, mark, type Timer } from '@quorate/ports';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { BootedMember } from '../../boot/open-state.ts';
 import { fetchDatabase } from '../../boot/repair/fetch-database.ts';
 import type { MemberEnd } from '../../replica/lifecycle.ts';

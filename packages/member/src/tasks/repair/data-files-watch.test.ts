@@ -1,4 +1,4 @@
-import { SimulatedDisk, VirtualClock } from '@quorate/simulated-ports';
+import { SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { dataLayout } from '../../boot/data-layout.ts';
 import { dataFilesWatch } from './data-files-watch.ts';

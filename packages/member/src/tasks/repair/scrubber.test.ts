@@ -1,5 +1,5 @@
 import { silentLogger } from '@quorate/ports';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { coldValue, databasePath, RepairingCluster } from '../../testdata/repairing-cluster.ts';
 import { Scrubber } from './scrubber.ts';

@@ -1,6 +1,7 @@
 import { silentLogger } from '@quorate/ports';
 import { ConfChange } from '@quorate/protocol';
-import { type ClusterMember, clusterMember } from '@quorate/snapshot';
+import { clusterMember } from '@quorate/snapshot';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { expect, it } from 'vitest';
 import { Membership, membershipChangeOf } from '../../state/cluster/membership.ts';
 import { isMarkedForPromotion } from '../../state/cluster/successor.ts';

@@ -1,6 +1,6 @@
 import { assert } from '@quorate/ports';
-import { hexId } from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot';
+import { hexId } from '@quorate/protocol/conventions';
+import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { ReplacementRefusal } from '../../boot/join/joiner.ts';
 import type { MemberOptions } from '../../replica/member-options.ts';
 import {
@@ -29,7 +29,7 @@ export interface ReplacementsOptions
   readonly isCorrupt: (id: bigint) => boolean;
   /** Whether a member was found to have other keys, and no majority has outvoted it. */
   readonly mayBeRight?: (id: bigint) => boolean | Promise<boolean>;
-  /** @internal The members that may run etcd 3.5, which refuses a second learner whatever `learnersMax` says. */
+  /** The members that may run etcd 3.5, which refuses a second learner whatever `learnersMax` says. */
   readonly possibleEtcds35?: () => readonly ClusterMember[];
   /** How many of the members have been connected for some seconds, this one included. */
   readonly countConnected: (members: readonly ClusterMember[]) => number;

@@ -1,5 +1,5 @@
 import { pause, silentLogger } from '@quorate/ports';
-import { VirtualClock } from '@quorate/simulated-ports';
+import { VirtualClock } from '@quorate/ports/simulated';
 import { clusterMember } from '@quorate/snapshot';
 import { expect, it } from 'vitest';
 import { markedForPromotion } from '../../state/cluster/successor.ts';

@@ -1,4 +1,4 @@
-import { conditions } from '@quorate/diagnosis/internal';
+import { conditions } from '@quorate/diagnosis';
 import { expect, it } from 'vitest';
 import { faults } from './faults.ts';
 

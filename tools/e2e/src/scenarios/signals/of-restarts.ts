@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { generateKeyPairSync } from 'node:crypto';
 import { mkdirSync, renameSync } from 'node:fs';
-import { createCertificate } from '@quorate/certificates';
+import { createCertificate } from '@quorate/go-net';
 import type { MemberProcess } from '../../process/member-process.ts';
 import { TlsFiles } from '../../process/tls-files.ts';
 import { call, writes } from '../suite/gateway.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type ConditionName, conditions } from '@quorate/diagnosis/internal';
+import { type ConditionName, conditions } from '@quorate/diagnosis';
 import type { CommandResult } from '../../etcdctl/etcdctl.ts';
 import type { MemberProcess } from '../../process/member-process.ts';
 import { inRepository } from '../../programs/repository.ts';

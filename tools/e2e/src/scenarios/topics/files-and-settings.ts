@@ -134,7 +134,7 @@ export const filesAndSettings: readonly Scenario[] = [
     name: '--auto-tls replaces a certificate from a clock that was ahead',
     etcdFails: 'keeps it',
     async run(world) {
-      const { createCertificate } = await import('@quorate/certificates');
+      const { createCertificate } = await import('@quorate/go-net');
       const [notBefore, notAfter] = [new Date('2090-01-01'), new Date('2091-01-01')];
       const member = await world.single({ scheme: 'https', flags: ['--auto-tls'] });
       await replacesOwnPair(member, createCertificate({ hosts: [member.host], notBefore, notAfter }));

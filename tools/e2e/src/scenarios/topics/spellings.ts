@@ -173,7 +173,7 @@ export const spellings: readonly Scenario[] = [
       const [{ Database }, { NodeDisk }, { revisionKey }] = await Promise.all([
         import('@quorate/bbolt'),
         import('@quorate/node-ports'),
-        import('@quorate/protocol'),
+        import('@quorate/protocol/conventions'),
       ]);
       const member = await world.single();
       await member.stop();

@@ -1,9 +1,0 @@
-export {
-  formatBytes,
-  formatCount,
-  formatDuration,
-  formatMs,
-  formatTime,
-  hexId,
-  plural,
-} from '@quorate/diagnosis/internal';

@@ -1,1 +1,0 @@
-export { programWorks } from './program-works.ts';

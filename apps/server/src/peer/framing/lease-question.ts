@@ -1,0 +1,62 @@
+import type { IncomingHttpHeaders } from 'node:http';
+import type { Clock } from '@quorate/ports';
+import { LeaseInternalResponse, LeaseTimeToLiveResponse } from '@quorate/protocol';
+import { hexId, parseHexId } from '@quorate/protocol/conventions';
+import { cursor, decodeLongList, encodeLongList, fieldTag, readLength, writeVarint } from '@quorate/protocol/wire';
+
+/** The member that forwards a question, and its raft term when it does. */
+export interface LeaseAsker {
+  readonly memberId: bigint;
+  readonly term: number;
+}
+
+/** The leader's answer about a lease. */
+export interface LeaseAnswer extends LeaseInternalResponse {
+  /** The revision of its users and roles. Not in etcd. */
+  readonly authRevision?: number;
+}
+
+const askerHeader = 'x-quorate-asker';
+const authRevisionHeader = 'x-quorate-auth-revision';
+const answerTag = fieldTag(LeaseInternalResponse, 'leaseTimeToLiveResponse');
+
+/** etcd and earlier releases ignore them. */
+export function askerHeaders(asker: LeaseAsker | undefined): Record<string, string> {
+  return asker ? { [askerHeader]: `${hexId(asker.memberId)} ${asker.term}` } : {};
+}
+
+export function askerIn(headers: IncomingHttpHeaders): LeaseAsker | undefined {
+  const [id = '', term] = String(headers[askerHeader] ?? '').split(' ');
+  const memberId = parseHexId(id);
+  return memberId === undefined ? undefined : { memberId, term: Number(term) };
+}
+
+/** A lease may have millions of keys, so this can take many turns of the event loop. */
+export async function encodeLeaseAnswer({ leaseTimeToLiveResponse: lease, authRevision }: LeaseAnswer, clock: Clock) {
+  const headers = authRevision === undefined ? {} : { [authRevisionHeader]: authRevision };
+  if (lease === undefined) return { headers, body: new Uint8Array(0) };
+  const parts = await inTurns(encodeLongList(LeaseTimeToLiveResponse, lease, 'keys'), clock);
+  const length = parts.reduce((sum, part) => sum + part.length, 0);
+  const prefix = Uint8Array.of(answerTag, 0, 0, 0, 0, 0);
+  return { headers, body: Buffer.concat([prefix.subarray(0, writeVarint(prefix, 1, length)), ...parts]) };
+}
+
+export async function decodeLeaseAnswer(
+  { headers, body }: { readonly headers: IncomingHttpHeaders; readonly body: Uint8Array },
+  clock: Clock,
+): Promise<LeaseAnswer> {
+  const revision = headers[authRevisionHeader];
+  const extras = revision === undefined ? {} : { authRevision: Number(revision) };
+  const isOneField = body[0] === answerTag && readLength(body, 1, body.length) + cursor.position === body.length;
+  if (!isOneField) return { ...LeaseInternalResponse.decode(body), ...extras };
+  const slices = decodeLongList(LeaseTimeToLiveResponse, body.subarray(cursor.position), 'keys');
+  return { leaseTimeToLiveResponse: await inTurns(slices, clock), ...extras };
+}
+
+async function inTurns<Result>(slices: Generator<void, Result>, clock: Clock): Promise<Result> {
+  for (;;) {
+    const { done, value } = slices.next();
+    if (done) return value;
+    await new Promise<void>((resolve) => clock.nextTurn(resolve));
+  }
+}

@@ -1,6 +1,0 @@
-export { DamagedFile, type Entry, endOfKeys, type Piece } from './damaged-file.ts';
-export { bucketNameText as textOfBytes } from './format/keys.ts';
-export { Page, type PageReference } from './pages/page.ts';
-export { peekAtDatabase } from './storage/open-store.ts';
-export type { TreeRoot } from './tree/tree.ts';
-export { StreamedLeaves } from './walk/streamed-leaves.ts';

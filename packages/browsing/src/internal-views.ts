@@ -1,5 +1,0 @@
-/** What the console and the command line both show. Unlike `internal`, this entry point loads no library. */
-
-export { type ActivityTable, activitySummary, activityTables, type MemberActivity } from './activity-tables.ts';
-export { doubtOfLocalTime } from './local-time.ts';
-export { type UsageRow, type UsageView, usageView } from './usage-view.ts';

@@ -1,0 +1,1 @@
+export { formatBytes, formatCount, formatDuration, formatMs, formatTime, hexId, plural } from '@quorate/diagnosis';

@@ -1,4 +1,0 @@
-// Apart from the checks, because every member loads this for its log.
-export { type Advice, adviceOf } from './conditions/advice.ts';
-export { corruptionAdvice } from './conditions/corruption-advice.ts';
-export { spaceAdvice } from './conditions/space-advice.ts';

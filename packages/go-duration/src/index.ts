@@ -1,1 +1,0 @@
-export { explainGoDuration, formatGoDuration, parseGoDuration } from './go-duration.ts';

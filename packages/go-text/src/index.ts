@@ -1,0 +1,12 @@
+export { decodeText } from './decode-text.ts';
+export { explainGoDuration, formatGoDuration, parseGoDuration } from './go-duration.ts';
+export { doubleQuoted, goQuote, goUnquote } from './go-quote.ts';
+export { losslessBytes } from './lossless-bytes.ts';
+export { type OptionNames, optionProblem } from './option-problem.ts';
+export { type ParsedWords, parseArguments } from './parse-arguments.ts';
+export { parseBoolean } from './parse-boolean.ts';
+export { parseSize } from './parse-size.ts';
+export { checkUrl, type MemberUrl, portMax, readUrl, serverNameOf, withValidBrackets } from './read-url.ts';
+export { shellCommand, shellWord } from './shell-word.ts';
+export { splitList, splitNamedList } from './split-list.ts';
+export { keyText, losslessText, visibleText } from './visible-text.ts';

@@ -1,1 +1,0 @@
-export { readSocket } from './transport/read-socket.ts';

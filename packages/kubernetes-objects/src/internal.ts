@@ -1,1 +1,0 @@
-export { checkedLongYaml } from './text/checked-yaml.ts';

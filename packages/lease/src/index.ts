@@ -1,3 +1,0 @@
-export { LeaseError, type LeaseErrorCode } from './lease-error.ts';
-export { Lessor } from './lessor/lessor.ts';
-export type { Checkpoint, LeaseInfo, LessorOptions } from './lessor/lessor-options.ts';

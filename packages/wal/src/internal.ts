@@ -1,4 +1,0 @@
-export { lockLog, lockName } from './open-log.ts';
-export { committedEntries, metadataOf, segmentsWith } from './replay/committed-entries.ts';
-export { listSegments } from './segment/segment-list.ts';
-export { decodeSyncedEnd, syncedEndName } from './segment/synced-end.ts';
