@@ -1,7 +1,6 @@
 import { assert, mark } from '@quorate/ports';
 import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol/conventions';
 import type { Delivery } from './event-pack.ts';
-import { ReadingSpeed } from './reading-speed.ts';
 import { type DeliveryContext, StreamedDelivery } from './streamed-delivery.ts';
 import type { Keeper } from './waiting-events.ts';
 import type { Offer, Outcome, Watcher, WatcherStream } from './watcher.ts';
@@ -16,7 +15,6 @@ export interface StreamOwner {
   defersProgress(stream: HubStream): boolean;
   /** The store's current revision. */
   revision(): number;
-  nowMs(): number;
   catchUp(watcher: Watcher): void;
   /** The sink has resumed, and events wait for it. The owner calls `handNext` until that has no more. */
   resumed(stream: HubStream): void;
@@ -29,7 +27,6 @@ export interface StreamOwner {
  */
 export class HubStream implements WatchSource, WatcherStream, Keeper {
   readonly sink: WatchSink;
-  readonly speed = new ReadingSpeed();
   readonly #owner: StreamOwner;
   readonly #watchers = new Map<bigint, Watcher>();
   /** Watchers that missed events while the stream was paused. */
@@ -109,7 +106,6 @@ export class HubStream implements WatchSource, WatcherStream, Keeper {
   resume(): void {
     if (!this.#isSinkFull) return;
     this.#isSinkFull = false;
-    this.speed.resumed(this.#owner.nowMs());
     if (this.#kept.size > 0) this.#owner.resumed(this);
     else this.#catchUpStalled();
   }
@@ -172,9 +168,7 @@ export class HubStream implements WatchSource, WatcherStream, Keeper {
       takesMore = sink.streamedEvents(watcher.id, revision, new StreamedDelivery(this.#context, watcher, delivery));
     } else if (sink.packedEvents !== undefined) takesMore = sink.packedEvents(watcher.id, revision, delivery);
     else takesMore = sink.events(watcher.id, revision, delivery.unpacked);
-    if (takesMore) return;
-    this.#isSinkFull = true;
-    this.speed.paused(delivery.byteLength, this.#owner.nowMs());
+    if (!takesMore) this.#isSinkFull = true;
   }
 
   #release(watcher: Watcher): void {

@@ -262,24 +262,6 @@ it('a paused stream receives nothing, and catches up when resumed', async () => 
   expect(await heard()).toEqual(['0@6: +a=5 6']);
 });
 
-it('tells for how long a watcher that has read promptly is behind', async () => {
-  listener.watch(0, 'a');
-  listener.batchesMax = 1;
-  store.put(put('a', '1'));
-  await heard();
-  listener.resume(1);
-  for (const value of ['2', '3']) {
-    store.put(put('a', value));
-    await heard();
-  }
-  await opened.clock.advance(10);
-  expect(hub.promptLagMs).toBe(10);
-  const lagLeft = hub.followPromptLag();
-  listener.resume();
-  await heard();
-  expect([hub.promptLagMs, lagLeft()]).toEqual([0, 0]);
-});
-
 it('if a stream pauses in the middle of a turn, its other watchers miss nothing', async () => {
   for (let id = 0; id < 5; id++) listener.watch(id, 'a');
   listener.batchesMax = 2;

@@ -52,8 +52,6 @@ export class WatchHub {
   /** Streams whose sinks take the events that were kept for them. */
   readonly #resumed = new Set<HubStream>();
   readonly #behind = new Set<Watcher>();
-  /** Watchers that have fallen behind although their clients have been reading promptly. */
-  readonly #promptBehind = new Set<Watcher>();
   #watcherCount = 0;
   #eventCount = 0;
   #isCatchingUp = false;
@@ -80,7 +78,6 @@ export class WatchHub {
       heardRevision: (watcher) => this.#publisher.heardRevision(watcher),
       defersProgress: (stream) => this.#defersProgress(stream),
       revision: () => store.revision,
-      nowMs: () => clock.monotonicMs(),
       catchUp: (watcher) => this.#catchUp(watcher),
       resumed: (stream) => {
         this.#resumed.add(stream);
@@ -110,32 +107,6 @@ export class WatchHub {
   /** Whether watchers that are up to date want the versions that changes replace. */
   get wantsPrevious(): boolean {
     return this.#synced.previousCount > 0;
-  }
-
-  /**
-   * For how many milliseconds a watcher has been behind although its client reads promptly; 0 if there is none.
-   *
-   * @deprecated The member holds back no writes for watchers.
-   */
-  get promptLagMs(): number {
-    for (const watcher of this.#promptBehind) {
-      const nowMs = this.#clock.monotonicMs();
-      if (watcher.stream.speed.isPrompt(nowMs)) return nowMs - (watcher.fellBehindMs ?? nowMs);
-      this.#promptBehind.delete(watcher);
-    }
-    return 0;
-  }
-
-  /**
-   * Call it after `promptLagMs`. The function tells which share of that watcher's lag in revisions is left.
-   *
-   * @deprecated The member holds back no writes for watchers.
-   */
-  followPromptLag(): () => number {
-    const [watcher] = this.#promptBehind;
-    const lag = () => (!watcher || watcher.state === 'synced' ? 0 : this.#store.revision + 1 - watcher.nextRevision);
-    const before = Math.max(1, lag());
-    return () => lag() / before;
   }
 
   /** Opens a stream for the client with this account. The sink is never called from within a method of the source. */
@@ -187,14 +158,11 @@ export class WatchHub {
   #remove(watcher: Watcher): void {
     if (watcher.state === 'synced') this.#leaveSynced(watcher);
     this.#behind.delete(watcher);
-    this.#promptBehind.delete(watcher);
     this.#watcherCount--;
   }
 
   #joinSynced(watcher: Watcher): void {
     watcher.state = 'synced';
-    watcher.fellBehindMs = undefined;
-    this.#promptBehind.delete(watcher);
     this.#synced.add(watcher);
   }
 
@@ -204,8 +172,6 @@ export class WatchHub {
   }
 
   #missed(watcher: Watcher): void {
-    watcher.fellBehindMs = this.#clock.monotonicMs();
-    this.#promptBehind.add(watcher);
     this.#leaveSynced(watcher);
     this.#catchUp(watcher);
   }
@@ -239,7 +205,6 @@ export class WatchHub {
     }
     watcher.state = 'behind';
     this.#behind.add(watcher);
-    if (watcher.fellBehindMs !== undefined) this.#promptBehind.add(watcher);
     void this.#catchUpAll();
   }
 

@@ -1,7 +1,6 @@
 import type { WatcherOptions, WatchSink } from '@quorate/protocol/conventions';
 import { keyText, rangeEndOf } from '../tree-index/key-text.ts';
 import { type Delivery, EventPack, type Overflow } from './event-pack.ts';
-import type { ReadingSpeed } from './reading-speed.ts';
 import type { KeyAt, WatchEvent } from './watch-event.ts';
 
 // The bits of `Watcher.variant`.
@@ -41,7 +40,6 @@ export interface WatcherStream {
   readonly sink: WatchSink;
   /** Whether the sink accepts no events until it resumes. */
   readonly isPaused: boolean;
-  readonly speed: ReadingSpeed;
   /** Hands events to the sink. A watcher that misses them must be set aside, and may get them when the sink resumes. */
   offer(watcher: Watcher, offer: Offer): Outcome;
   /** False once the watcher has been cancelled, or the stream closed. */
@@ -67,8 +65,6 @@ export class Watcher {
   /** The first revision it has not received. */
   nextRevision: number;
   state: WatcherState = 'behind';
-  /** When it missed events after it had been synced; undefined if it is synced again, or never was. */
-  fellBehindMs: number | undefined = undefined;
   /** The set of synced watchers that contains it, and its position in that set. */
   set: WatcherSet | undefined = undefined;
   place = 0;
