@@ -18,7 +18,7 @@ export const layers = {
   'go-net': ['go-text', 'node-ports'],
   diagnosis: ['go-text', 'protocol'],
   browsing: ['go-text', 'protocol', 'kubernetes-objects', 'diagnosis'],
-  raft: ['ports', 'protocol'],
+  raft: ['ports', 'go-text', 'protocol'],
   wal: ['ports', 'protocol', 'crc32c'],
   bbolt: ['ports', 'crc32c', 'scheduler'],
   snapshot: [...basics, 'crc32c', 'wal', 'bbolt'],

@@ -1,4 +1,3 @@
-export { decodeText } from './decode-text.ts';
 export { explainGoDuration, formatGoDuration, parseGoDuration } from './go-duration.ts';
 export { doubleQuoted, goQuote, goUnquote } from './go-quote.ts';
 export { losslessBytes } from './lossless-bytes.ts';

@@ -89,14 +89,7 @@ export const kernelFiles: Files<'readFileSync' | 'statSync' | 'readdirSync'> = f
 
 /**
  * Asks for the free space of the data directory between the steps of a restore. A local file system has it in memory.
- * Releases of Node that do not report the size of a block need stat(1) for it, once, and only on a few file systems.
  *
  * Used by: free-bytes.ts
  */
-export const freeSpace = {
-  statfs: (path: string): fs.StatsFs => fs.statfsSync(path),
-  blockSizeText: (path: string): string =>
-    process
-      .getBuiltinModule('node:child_process')
-      .spawnSync('stat', ['-f', '-c', '%S', '--', path], { encoding: 'utf8' }).stdout,
-};
+export const freeSpace: Files<'statfsSync'> = fs;

@@ -5,11 +5,8 @@ import { freeBytesIn, freeBytesNowIn } from './free-bytes.ts';
 
 const { bsize: blockBytes, ...real } = fs.statfsSync(tmpdir());
 
-it.each([
-  ['reports', blockBytes],
-  ['does not report', undefined],
-])('free space is counted in blocks, not in transfers, if Node %s their size', async (_, frsize) => {
-  const stats = { ...real, bavail: 10, bsize: 256 * blockBytes, frsize } as never;
+it('free space is counted in blocks, not in transfers', async () => {
+  const stats = { ...real, bavail: 10, bsize: 256 * blockBytes, frsize: blockBytes } as never;
   onTestFinished(() => void vi.restoreAllMocks());
   vi.spyOn(fs, 'statfsSync').mockReturnValue(stats);
   vi.spyOn(fs.promises, 'statfs').mockResolvedValue(stats);

@@ -1,4 +1,4 @@
-// What members, proxies and tools agree on besides messages: ids, versions, stored keys, limits, and the table of methods.
+// What members, proxies and tools agree on besides messages: ids, versions, stored keys, limits and methods.
 
 export { finishedCompactionKey, readCompactMarks, scheduledCompactionKey } from './compaction-marks.ts';
 export { databaseDamagedPrefix, repairsMaxDefault } from './errors/damage-status.ts';

@@ -17,7 +17,7 @@ interface Manifest {
   readonly exports?: Readonly<Record<string, { readonly types?: string }>>;
 }
 
-/** Lists the modules of all public packages in a checkout. */
+/** Lists the modules of all public packages in a checkout that their READMEs show. */
 export function entryPoints(root: string): readonly EntryPoint[] {
   return ['packages', 'apps'].flatMap((parent) =>
     readdirSync(join(root, parent))
@@ -30,8 +30,9 @@ function entryPointsOf(folder: string): readonly EntryPoint[] {
   const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
   if (manifest.internal === true) return [];
   const packageName = manifest.name.replace('@quorate/', '');
+  const readme = readFileSync(join(folder, 'README.md'), 'utf8');
   return Object.entries(manifest.exports ?? {}).flatMap(([path, { types }]) =>
-    types === undefined
+    types === undefined || !readme.includes(path.replace('.', packageName))
       ? []
       : [{ name: path.replace('.', packageName).replaceAll('/', '-'), folder, declarations: join(folder, types) }],
   );

@@ -52,10 +52,10 @@ it('a correction releases only its own package', () => {
 });
 
 it('an addition also releases the packages whose range it leaves, and only its own changelog tells of it', () => {
-  expect(releasedWith('discovery', 'minor').sort()).toEqual(['client', 'ctl', 'discovery', 'quoratectl', 'server']);
+  expect(releasedWith('client', 'minor').sort()).toEqual(['client', 'ctl']);
   const changelog = (folder: string) => readFileSync(join(copy, 'packages', folder, 'CHANGELOG.md'), 'utf8');
-  expect(changelog('discovery')).toContain('A change.');
-  expect(changelog('client')).toMatch(/^# @quorate\/client\n\n## \S+\n+No changes in this release\.\n$/);
+  expect(changelog('client')).toContain('A change.');
+  expect(changelog('ctl')).toMatch(/^# @quorate\/ctl\n\n## \S+\n+No changes in this release\.\n$/);
 });
 
 it('the command line has the version of the server, which is the version of the product', () => {

@@ -106,7 +106,7 @@ it('does not store the byte order mark or the encoding of an editor', async () =
   const saving = (bytes: string) => ({ EDITOR: `printf '${bytes}' >` });
   await run(['put', 'marked', 'old']);
   await run(['edit', 'marked'], saving('\\357\\273\\277new'));
-  expect((await run(['edit', 'marked'], saving('caf\\351'))).stderr).toContain('line 1: this is not valid UTF-8');
+  expect((await run(['edit', 'marked'], saving('caf\\351'))).stderr).toContain('this is not valid UTF-8');
   expect((await run(['get', 'marked', '-w', 'raw'])).stdout).toBe('new');
   const stdin = '\ufeffvalue("marked") = "new"\r\n\r\n\r\n\r\n';
   const { stdout } = await runTool('ours', 'quoratectl', ['--endpoints', member.endpoint, 'txn'], { stdin });

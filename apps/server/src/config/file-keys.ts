@@ -1,7 +1,7 @@
 import { protectingFlags } from './access-flags.ts';
 import { type FlagName, isFlagName } from './flags.ts';
 import { type FormerFlag, formerFlags } from './former-flags.ts';
-import { closestName, similarFlag } from './similar-name.ts';
+import { compared, similarFlag } from './similar-name.ts';
 
 type Section = Readonly<Record<string, FlagName>>;
 
@@ -98,10 +98,8 @@ export function fileKey(section: string, typed: string): FileKey {
   const flag = similarFlag(key);
   if (flag === 'data-dir' || flag === 'wal-dir') return { is: 'misspelt-directory', meant: flag };
   if (flag && protectingFlags.has(flag)) return { is: 'misspelt-access-rule', meant: pathOfFlag(flag) };
-  const similar = closestName(key, transportSections);
-  return similar.likeness > 0.8
-    ? { is: 'misspelt-access-rule', meant: similar.name }
-    : { is: 'unknown', meant: undefined };
+  const similar = compared(key, transportSections).find(({ name, edits }) => edits <= name.length / 4);
+  return similar ? { is: 'misspelt-access-rule', meant: similar.name } : { is: 'unknown', meant: undefined };
 }
 
 /** Where a flag stands in the file, such as `peer-transport-security.cert-file`. */
@@ -112,10 +110,9 @@ export function pathOfFlag(flag: FlagName): string {
 const transportSections = ['client-transport-security', 'peer-transport-security'] as const;
 
 function unknownIn(section: string, keys: Section, key: string): FileKey {
-  const similar = closestName(key, Object.keys(keys));
-  const isSimilar = similar.share >= 0.5;
+  const similar = compared(key, Object.keys(keys)).find(({ share }) => share >= 0.7);
   const isTransport = transportSections.some((name) => name === section);
-  return isSimilar
+  return similar
     ? { is: isTransport ? 'misspelt-access-rule' : 'unknown', meant: `${section}.${similar.name}` }
     : { is: 'unknown', meant: undefined };
 }

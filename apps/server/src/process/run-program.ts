@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { isatty } from 'node:tty';
-import { decodeText } from '@quorate/go-text';
+import { decodeText } from '@quorate/go-text/decode';
 import { startupFiles } from '@quorate/node-ports/blocking';
 import { endProgram } from '@quorate/node-ports/process';
 import { type ConfigFile, type ProgramPlan, readConfig } from '../config/read-config.ts';

@@ -1,5 +1,5 @@
 import { createCipheriv, createDecipheriv, hkdfSync } from 'node:crypto';
-import { decodeText } from '@quorate/go-text';
+import { decodeText } from '@quorate/go-text/decode';
 import { BackupError } from '../backup-error.ts';
 
 const keyBytes = 32;

@@ -10,8 +10,6 @@ export interface CsvHeader {
   readonly names: readonly string[];
 }
 
-const delimiters = [',', ';', '\t', '|'];
-
 /** Lines above the header, such as a title. */
 const titleLinesMax = 20;
 
@@ -43,13 +41,13 @@ function fromCell(cell: string): string {
 export function csvHeader(text: string): CsvHeader | undefined {
   const above: string[] = [];
   for (const { 0: line, index: offset } of text.matchAll(/[^\r\n]+/g)) {
-    for (const delimiter of delimiters) {
-      const cellsOf = (row: string) =>
-        Papa.parse<string[]>(row.replaceAll(`${delimiter} `, delimiter), { delimiter }).data[0] ?? [];
-      const names = cellsOf(line).map((name) => name.trim().toLowerCase());
-      if (!names.includes('key') || !names.includes('value')) continue;
-      const isTitle = (row: string) => row.startsWith('#') || cellsOf(row).filter((cell) => cell !== '').length <= 1;
-      if (above.every(isTitle)) return { offset, delimiter, names, isSpaced: line.includes(`${delimiter} `) };
+    const { delimiter } = Papa.parse(line).meta;
+    const cellsOf = (row: string) =>
+      Papa.parse<string[]>(row.replaceAll(`${delimiter} `, delimiter), { delimiter }).data[0] ?? [];
+    const names = cellsOf(line).map((name) => name.trim().toLowerCase());
+    const isTitle = (row: string) => row.startsWith('#') || cellsOf(row).filter((cell) => cell !== '').length <= 1;
+    if (names.includes('key') && names.includes('value') && above.every(isTitle)) {
+      return { offset, delimiter, names, isSpaced: line.includes(`${delimiter} `) };
     }
     if (above.push(line) > titleLinesMax) break;
   }

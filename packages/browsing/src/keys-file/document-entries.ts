@@ -129,8 +129,8 @@ function encodingIn(fields: Fields): Encoding | undefined {
 }
 
 /**
- * Earlier releases printed `--decode` without naming the encoding, and `/app/env` is valid base64. It is in doubt if a
- * key was written like a path or a word, and is binary when decoded. Beside a word, a padded value decides for base64.
+ * People decode etcdctl's JSON with jq, and `/app/env` is still valid base64. So a key is in doubt if it looks like a
+ * path, or like a word whose value has no padding, and is binary when decoded.
  */
 function mayBeText({ key, value }: FoundEntry): boolean {
   const text = toBase64(key);

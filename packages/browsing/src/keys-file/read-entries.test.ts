@@ -109,7 +109,7 @@ it.each([yaml('value: é'), '{"key":"/a","value":"é"}\n', 'key,value\n/a,é\n']
     for (const file of [marked, Buffer.from(marked, 'utf16le'), Buffer.from(marked, 'utf16le').swap16()]) {
       expect(read(file)).toEqual(['/a=\xc3\xa9']);
     }
-    expect(() => read(Buffer.from(text, 'latin1'))).toThrow(/^line \d: this is not valid UTF-8/);
+    expect(() => read(Buffer.from(text, 'latin1'))).toThrow(/^this is not valid UTF-8/);
     expect(() => read(Buffer.from(text.replace('é', 'e'), 'utf16le'))).toThrow('line 1: this is not UTF-8');
   },
 );

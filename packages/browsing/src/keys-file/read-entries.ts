@@ -1,4 +1,4 @@
-import { decodeText } from '@quorate/go-text';
+import { decodeText } from '@quorate/go-text/decode';
 import { fromBase64 } from '../base64.ts';
 import { csvEntries, csvHeader } from './csv.ts';
 import { documentEntries } from './document-entries.ts';

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { decodeText } from '@quorate/go-text';
+import { decodeText } from '@quorate/go-text/decode';
 import { CtlError, exitCode } from '../ctl-error.ts';
 import { systemReason } from '../text/system-reason.ts';
 

@@ -1,3 +1,5 @@
+import { eastAsianWidth } from 'get-east-asian-width';
+
 /** A table with a header row. */
 export interface Table {
   readonly headings: readonly string[];
@@ -46,12 +48,9 @@ function centred(cell: string, width: number): string {
   return ' '.repeat(left) + cell + ' '.repeat(space - left);
 }
 
-const wide =
-  /^[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]$/u;
-
 /** The number of terminal columns that a text takes up. */
 export function displayWidth(text: string): number {
   let width = 0;
-  for (const character of text) if (!/^\p{M}$/u.test(character)) width += wide.test(character) ? 2 : 1;
+  for (const character of text.replaceAll(/\p{M}/gu, '')) width += eastAsianWidth(character.codePointAt(0) ?? 0);
   return width;
 }

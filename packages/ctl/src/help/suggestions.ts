@@ -1,3 +1,4 @@
+import { distance } from 'fastest-levenshtein';
 import type { CommandSpec } from '../command-spec.ts';
 
 /** Maximum number of typos that a suggestion may correct. */
@@ -6,7 +7,7 @@ const editsMax = 2;
 /** Suggests commands that the user may have meant, to be appended to the error. Empty if none is similar. */
 export function suggestions(command: CommandSpec, word: string): string {
   const near = (command.subcommands ?? []).filter(
-    ({ name, hidden }) => hidden !== true && (name.startsWith(word) || edits(name, word) <= editsMax),
+    ({ name, hidden }) => hidden !== true && (name.startsWith(word) || distance(name, word) <= editsMax),
   );
   if (near.length === 0) return '';
   return `\n\nDid you mean this?\n${near.map(({ name }) => `\t${name}\n`).join('')}`;
@@ -17,7 +18,7 @@ export function suggestions(command: CommandSpec, word: string): string {
  * typos count.
  */
 export function closestNames(names: readonly string[], word: string): readonly string[] {
-  const distances = names.map((name) => edits(name, word));
+  const distances = names.map((name) => distance(name, word));
   const least = Math.min(...distances);
   return least <= Math.min(editsMax, word.length / 3) ? names.filter((_, index) => distances[index] === least) : [];
 }
@@ -29,7 +30,7 @@ export function flagHint(names: readonly string[], message: string): string | un
   if (single !== undefined) return 'Write -- before keys and values that begin with a hyphen.';
   const unknown = /^unknown flag: --(.*)$/s.exec(message)?.[1];
   if (unknown === undefined) return undefined;
-  const near = names.filter((name) => edits(name, unknown) <= editsMax);
+  const near = names.filter((name) => distance(name, unknown) <= editsMax);
   return near.length === 0 ? undefined : `Did you mean ${near.map((name) => `--${name}`).join(' or ')}?`;
 }
 
@@ -47,18 +48,4 @@ export function misspeltFlag(
 
 function flagNamesOf({ flags = [], persistentFlags = [], subcommands = [] }: CommandSpec): string[] {
   return [...[...flags, ...persistentFlags].map(({ name }) => name), ...subcommands.flatMap(flagNamesOf)];
-}
-
-/** The edit distance: how many characters must be changed, added or removed to turn one word into the other. */
-function edits(one: string, other: string): number {
-  let row = Array.from({ length: other.length + 1 }, (_, index) => index);
-  for (const [index, character] of [...one].entries()) {
-    const next = [index + 1];
-    for (const [column, against] of [...other].entries()) {
-      const replaced = (row[column] ?? 0) + (character === against ? 0 : 1);
-      next.push(Math.min(replaced, (row[column + 1] ?? 0) + 1, (next[column] ?? 0) + 1));
-    }
-    row = next;
-  }
-  return row.at(-1) ?? 0;
 }

@@ -1,3 +1,4 @@
+import { goQuote } from '@quorate/go-text';
 import {
   type ConfChangeSingle,
   ConfChangeType,
@@ -13,7 +14,6 @@ import {
 import { hexId } from '@quorate/protocol/conventions';
 import { confChangeOf } from '../confchange/conf-change.ts';
 import { localAppendThread, localApplyThread, none } from '../message/message.ts';
-import { quote } from './quote.ts';
 
 /** Formats the data of a normal entry. An empty string omits it. */
 export type EntryFormatter = (data: Uint8Array) => string;
@@ -42,7 +42,7 @@ function describeData(entry: Entry, format: EntryFormatter): string {
 }
 
 /** An entry as `term/index kind data`. */
-export function describeEntry(entry: Entry, format: EntryFormatter = quote): string {
+export function describeEntry(entry: Entry, format: EntryFormatter = goQuote): string {
   const data = describeData(entry, format);
   const kind = EntryTypeTable.names.get(entry.type) ?? String(entry.type);
   return `${entry.term}/${entry.index} ${kind}${data === '' ? '' : ` ${data}`}`;
@@ -75,7 +75,7 @@ function describeNode(id: bigint): string {
 }
 
 /** A message with its relevant fields, in one line if it has at most one entry. */
-export function describeMessage(message: RaftMessage, format: EntryFormatter = quote, indent = ''): string {
+export function describeMessage(message: RaftMessage, format: EntryFormatter = goQuote, indent = ''): string {
   const { from, to, type, term, logTerm, index, entries, snapshot, responses } = message;
   const kind = MessageTypeTable.names.get(type) ?? String(type);
   let text = `${indent}${describeNode(from)}->${describeNode(to)} ${kind} Term:${term} Log:${logTerm}/${index}`;

@@ -1,3 +1,4 @@
+import { goQuote } from '@quorate/go-text';
 import type { ReadState, Ready, Role, SoftState } from '../core/ready.ts';
 import {
   describeEntry,
@@ -6,7 +7,6 @@ import {
   describeSnapshot,
   type EntryFormatter,
 } from './describe-message.ts';
-import { quote } from './quote.ts';
 
 const roleNames: Readonly<Record<Role, string>> = {
   follower: 'StateFollower',
@@ -30,7 +30,7 @@ function describeReadState({ index, context }: ReadState): string {
 }
 
 /** The contents of a Ready, one item per line. Every line ends with a line break. */
-export function describeReady(ready: Ready, format: EntryFormatter = quote): string {
+export function describeReady(ready: Ready, format: EntryFormatter = goQuote): string {
   const lines: string[] = [];
   if (ready.softState) lines.push(describeSoftState(ready.softState));
   if (ready.hardState) lines.push(`HardState ${describeHardState(ready.hardState)}`);

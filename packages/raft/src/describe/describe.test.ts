@@ -1,3 +1,4 @@
+import { goQuote } from '@quorate/go-text';
 import { type Entry, EntryType, emptyBytes, MessageType, MessageTypeTable } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { confChangeEntry, parseChanges } from '../confchange/conf-change.ts';
@@ -6,7 +7,6 @@ import { localAppendThread, localApplyThread } from '../message/message.ts';
 import { bytes, entry, members, message, snapshotOf } from '../testing/group.ts';
 import { describeEntry, describeHardState, describeMessage } from './describe-message.ts';
 import { describeReady } from './describe-ready.ts';
-import { quote } from './quote.ts';
 
 describe('bytes in quotes', () => {
   it.each([
@@ -18,12 +18,12 @@ describe('bytes in quotes', () => {
     ['ä€😀', '"ä€😀"'],
     ['\u0080\u200b\u{e0001}', '"\\u0080\\u200b\\U000e0001"'],
   ])('%j', (text, quoted) => {
-    expect(quote(bytes(text))).toBe(quoted);
+    expect(goQuote(bytes(text))).toBe(quoted);
   });
 
   it('are escaped if they are not UTF-8', () => {
-    expect(quote(new Uint8Array([0x61, 0xff, 0xc3, 0x28, 0xe2, 0x82]))).toBe('"a\\xff\\xc3(\\xe2\\x82"');
-    expect(quote(new Uint8Array([0x80, 0xc0, 0x80]))).toBe('"\\x80\\xc0\\x80"');
+    expect(goQuote(new Uint8Array([0x61, 0xff, 0xc3, 0x28, 0xe2, 0x82]))).toBe('"a\\xff\\xc3(\\xe2\\x82"');
+    expect(goQuote(new Uint8Array([0x80, 0xc0, 0x80]))).toBe('"\\x80\\xc0\\x80"');
   });
 });
 

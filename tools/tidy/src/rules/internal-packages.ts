@@ -14,7 +14,7 @@ export function internalPackages(repository: Repository): Finding[] {
   const manifests = repository.paths
     .filter((path) => /^(packages|apps)\/[^/]+\/package\.json$/.test(path))
     .map((path) => ({ path, ...(JSON.parse(repository.text(path)) as Manifest) }));
-  const documents = repository.paths.filter((path) => /^examples\/|\.md$/.test(path));
+  const documents = repository.paths.filter((path) => /^examples\/|(?<!\.api)\.md$/.test(path));
   return manifests
     .filter(({ internal }) => internal)
     .flatMap(({ name, path: own }) => [

@@ -19,7 +19,8 @@ const delayMsMax = 2 ** 31 - 1;
  */
 export function longTimerCalls(repository: Repository): Finding[] {
   const paths = repository.paths.filter(
-    (path) => isSource(path) && !isTestCode(path) && !/^(tools|apps\/console)\//.test(path) && !longTimers.has(path),
+    (path) =>
+      isSource(path) && !isTestCode(path) && !/^(tools|packages\/console)\//.test(path) && !longTimers.has(path),
   );
   return paths.flatMap((path) => {
     const code = blankComments(repository.text(path));

@@ -1,6 +1,7 @@
 import { open } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
 import { type ClusterSource, type Finding, isUnknownMethod, type MemberView, nameOf, noted } from '@quorate/diagnosis';
+import { createTar } from 'nanotar';
 
 /** Text files by their paths in the bundle. */
 export type Files = readonly (readonly [path: string, text: string])[];
@@ -38,32 +39,10 @@ export async function memberFiles(
   return { files: files.map(([name, text]) => [`${member.id}/${name}`, text]), findings };
 }
 
-const blockBytes = 512;
-
-/** Packs files into a folder of a compressed archive (POSIX ustar). Their paths are short, and ASCII. */
+/** Packs files into a folder of a compressed archive. Their paths are short, and ASCII. */
 export function tarGzip(folder: string, files: Files, time: Date): Uint8Array {
-  const blocks = files.flatMap(([path, text]) => {
-    const content = Buffer.from(text);
-    const header = Buffer.alloc(blockBytes);
-    const octal = (value: number, digits: number) => `${value.toString(8).padStart(digits, '0')}\0`;
-    header.write(`${folder}/${path}`);
-    // Mode, owner, group, size, time, the checksum as spaces, and the type of a regular file.
-    const owner = octal(0, 7);
-    header.write(
-      `${octal(0o600, 7)}${owner}${owner}${octal(content.length, 11)}${octal(Math.floor(time.getTime() / 1000), 11)}        0`,
-      100,
-    );
-    header.write('ustar\x0000', 257);
-    header.write(
-      octal(
-        header.reduce((sum, byte) => sum + byte, 0),
-        6,
-      ),
-      148,
-    );
-    return [header, content, Buffer.alloc((blockBytes - (content.length % blockBytes)) % blockBytes)];
-  });
-  return gzipSync(Buffer.concat([...blocks, Buffer.alloc(2 * blockBytes)]));
+  const entries = files.map(([path, data]) => ({ name: `${folder}/${path}`, data }));
+  return gzipSync(createTar(entries, { attrs: { mode: '600', uid: 0, gid: 0, mtime: time.getTime() } }));
 }
 
 /** Writes a file that only its owner may read, even if it existed. A device or a pipe keeps its mode. */
