@@ -170,9 +170,6 @@ importers:
       '@quorate/bbolt':
         specifier: workspace:^
         version: link:../bbolt
-      '@quorate/diagnosis':
-        specifier: workspace:*
-        version: link:../diagnosis
       '@quorate/go-text':
         specifier: workspace:*
         version: link:../go-text

@@ -5,7 +5,7 @@ import { NodeDisk } from '@quorate/node-ports';
 import { DiskError } from '@quorate/ports';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readHead } from './object/head.ts';
-import { findMoment } from './restore/find-point.ts';
+import { findPoint } from './restore/find-point.ts';
 import { FolderTarget } from './target/folder-target.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { compressionNow, SmallCluster } from './testdata/small-cluster.ts';
@@ -42,7 +42,7 @@ describe.each([
 
   it('is repeated for an earlier revision', async () => {
     const { target } = await missingOnce();
-    expect(await findMoment(target, { compression: compressionNow }, { revision: 40 })).toMatchObject({ revision: 40 });
+    expect(await findPoint(target, { compression: compressionNow }, { revision: 40 })).toMatchObject({ revision: 40 });
   });
 });
 

@@ -1,7 +1,7 @@
 import { SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
-import { PastMoments } from './restore/past-moments.ts';
+import { PastPoints } from './restore/past-points.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { clusterId, compressionNow } from './testdata/small-cluster.ts';
 import type { BackupWriterOptions } from './writer/backup-writer.ts';
@@ -104,7 +104,7 @@ it('a restore does not fall back on the segments of a member that was replaced, 
 it('a reader is told that a point is unconfirmed, also on its next page', async () => {
   const { cluster, clock } = await started(undefined);
   const scratch = { disk: new SimulatedDisk(), folder: '/restored', requireSpace() {} };
-  const points = new PastMoments({ ...scratch, target: cluster.target, clusterId, compression: compressionNow, clock });
+  const points = new PastPoints({ ...scratch, target: cluster.target, clusterId, compression: compressionNow, clock });
   for (let page = 0; page < 2; page++) {
     const reading = points.read({ revision: 5 }, async ({ isUnconfirmed }) => ({ isUnconfirmed }));
     await clock.advance(1000);

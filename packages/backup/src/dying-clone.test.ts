@@ -64,7 +64,7 @@ describe.each([
         name.includes('.heads/') || (what === 'a base backup' && name.includes('/segments/'));
       const put = (name: string, content: Uint8Array) =>
         isWithheld(name) ? Promise.resolve() : target.put(name, content);
-      const request = `${clusterId}/${(await readCatalogs(target))[0]?.history.id}/notes/base-1`;
+      const request = `${clusterId}/${(await readCatalogs(target))[0]?.timeline.id}/notes/base-1`;
       const list = async (prefix: string) => [
         ...(await target.list(prefix)),
         ...(what === 'a base backup' ? [{ name: request, sizeBytes: 0 }] : []),
@@ -82,7 +82,7 @@ describe.each([
       await clock.advance(60 * second);
       expect(writer.status.rivalTimelines).toBe(1);
       await expect(original.restore()).rejects.toMatchObject({ code: 'ambiguous' });
-      await requestDefault(target, (await readCatalogs(target))[0]?.history ?? earlier, 1);
+      await requestDefault(target, (await readCatalogs(target))[0]?.timeline ?? earlier, 1);
       await clock.advance(60 * second);
       expect(writer.status.missingMs).toBe(0);
       expect((await original.restore()).content).toEqual(original.content);
@@ -124,7 +124,7 @@ it('an overruled clone that adds a segment without a head to its timeline turns 
   const first = clone.start();
   await clone.write(10);
   first.stop();
-  await requestDefault(target, own?.history ?? earlier, 1);
+  await requestDefault(target, own?.timeline ?? earlier, 1);
   await clock.advance(90 * second);
   expect(writer.status.missingMs).toBe(0);
   target.onPut = (name) => (name.includes('.heads/000003') ? new Error('not stored') : 0);
@@ -214,7 +214,7 @@ it('a listing during the storing of a segment keeps a rival that it has found', 
 
 it('a writer does not take its own objects, or those of the leader before it, for a clone’s', async () => {
   const { original, writer, target, clock } = await cloned();
-  await requestBase(target, (await readCatalogs(target))[0]?.history ?? earlier, 1);
+  await requestBase(target, (await readCatalogs(target))[0]?.timeline ?? earlier, 1);
   await original.write(700);
   writer.stop();
   const next = original.start();

@@ -4,9 +4,9 @@ export { BackupError, type BackupErrorCode } from './backup-error.ts';
 export { type Compression, zstd } from './object/compression.ts';
 export { EncryptionKey } from './object/encryption-key.ts';
 export type { RestoreProgress } from './restore/fill-database.ts';
-export { findMoment } from './restore/find-point.ts';
-export type { FoundPoint as FoundMoment, PointQuery as Moment } from './restore/found-point.ts';
-export { type OpenMoment, openMoment } from './restore/open-moment.ts';
+export { findPoint } from './restore/find-point.ts';
+export type { FoundPoint, PointQuery } from './restore/found-point.ts';
+export { type OpenPoint, openPoint } from './restore/open-point.ts';
 export { type RestoreBackupOptions, type RestoredBackup, restoreBackup } from './restore/restore-backup.ts';
 export { DatabaseSource } from './source/database-source.ts';
 export { FolderTarget } from './target/folder-target.ts';
@@ -19,10 +19,6 @@ export type { AskOthers, TargetReport } from './writer/target-sharing.ts';
 
 export { type Catalog, type Check, readCatalogs } from './catalog/catalog.ts';
 export { reachableSpans } from './catalog/spans.ts';
-
-// Comparing a recovery point with a running cluster, and recovering keys.
-
-// Checking that a restore gives back what the cluster has.
 
 // For other sources and targets.
 

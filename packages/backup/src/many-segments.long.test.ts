@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { newTimeline, segmentName } from './catalog/names.ts';
-import { findMoment } from './restore/find-point.ts';
+import { findPoint } from './restore/find-point.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { clusterId, compressionNow } from './testdata/small-cluster.ts';
 
@@ -15,5 +15,5 @@ it('the newest state is found among 130,000 segments', async () => {
     const facts = { ...range, ...times, authRevision: 0, rawBytes: 0, kind: 'exact', writer: '0000000a' } as const;
     target.objects.set(segmentName(timeline, facts, 0), new Uint8Array(0));
   }
-  expect((await findMoment(target, { compression: compressionNow }, {})).revision).toBe(130_001);
+  expect((await findPoint(target, { compression: compressionNow }, {})).revision).toBe(130_001);
 });

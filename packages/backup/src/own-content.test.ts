@@ -2,7 +2,7 @@ import { silentLogger } from '@quorate/ports';
 import { SimulatedDisk } from '@quorate/ports/simulated';
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
-import { PastMoments } from './restore/past-moments.ts';
+import { PastPoints } from './restore/past-points.ts';
 import { DatabaseSource } from './source/database-source.ts';
 import { LoggedCluster, offeredIn } from './testdata/logged-cluster.ts';
 import { clusterId, compressionNow } from './testdata/small-cluster.ts';
@@ -100,7 +100,7 @@ describe('a member whose data differs', () => {
     for (const query of [{ point }, { revision }])
       await expect(right.restore(query)).rejects.toThrow('--allow-suspect');
     const reading = { target: right.target, clusterId, clock, compression: compressionNow, requireSpace() {} };
-    const points = new PastMoments({ ...reading, disk: new SimulatedDisk(), folder: '/past' });
+    const points = new PastPoints({ ...reading, disk: new SimulatedDisk(), folder: '/past' });
     await expect(points.read({ point }, async () => {})).rejects.toThrow('some values may be wrong');
     right.target.onPut = () => 0;
     await clock.advance(minute);

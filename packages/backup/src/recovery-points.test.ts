@@ -183,7 +183,9 @@ it.each([
   other.put('more', '');
   await one.clock.advance(2 * minute);
   const catalogs = await readCatalogs(one.target, clusterId);
-  const contents = catalogs.map(async ({ history }) => (await one.restore({ timeline: history.id.slice(-8) })).content);
+  const contents = catalogs.map(
+    async ({ timeline }) => (await one.restore({ timeline: timeline.id.slice(-8) })).content,
+  );
   expect(await Promise.all(contents)).toEqual([other.content, one.content]);
   if (!stopsFirst) await expect(one.restore()).rejects.toMatchObject({ code: 'ambiguous' });
 });
@@ -215,12 +217,12 @@ describe('another cluster with the same id', () => {
     writers[0]?.stop();
     await old.clock.advance(9 * minute);
     const catalogs = await readCatalogs(old.target);
-    const [{ history }] = catalogs.toSorted((a, b) => b.changes.length - a.changes.length) as [Catalog];
+    const [{ timeline }] = catalogs.toSorted((a, b) => b.changes.length - a.changes.length) as [Catalog];
     // A third cluster has just begun, with the running time of a fourth that has run for a day.
     const runMs = 24 * 60 * minute;
     const own = {
       ...catalogs[0],
-      history: { ...history, id: 'new' },
+      timeline: { ...timeline, id: 'new' },
       changes: [],
       copies: catalogs[0]?.copies.map((base) => ({ ...base, parts: [], runMs })),
     } as Catalog;
@@ -307,7 +309,7 @@ describe('the newest state of two timelines', () => {
     const one = await afterRehearsal();
     const [rehearsal, own] = await readCatalogs(one.target);
     one.target.truncate(rehearsal?.changes.at(-1)?.name);
-    const message = expect.stringContaining(`${own?.history.id.slice(-8)}-`);
+    const message = expect.stringContaining(`${own?.timeline.id.slice(-8)}-`);
     await expect(one.restore()).rejects.toMatchObject({ code: 'ambiguous', message });
   });
 

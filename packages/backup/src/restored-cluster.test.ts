@@ -57,8 +57,8 @@ it('its later timelines remember that', async () => {
   const first = await backedUp();
   first.writer.stop();
   const { cluster, clusterId } = await succeed(first.cluster, 'a');
-  for (const { history } of await readCatalogs(cluster.target, clusterId))
-    await requestDefault(cluster.target, history, 1);
+  for (const { timeline } of await readCatalogs(cluster.target, clusterId))
+    await requestDefault(cluster.target, timeline, 1);
   await cluster.clock.advance(30_000);
   expect(await readCatalogs(cluster.target, clusterId)).toHaveLength(2);
   expect((await cluster.restore()).originalClusterId).toBe(clusterId);
@@ -83,7 +83,7 @@ it('the gauge counts while the cluster before has later writes, until the operat
   await clock.advance(130_000);
   await expect(cluster.restore()).rejects.toThrow('several clusters');
   expect(writer.status).toMatchObject({ rivalTimelines: 1, unsavedSinceMs: expect.any(Number) });
-  for (const { history } of await readCatalogs(target, clusterId)) await requestDefault(target, history, 1);
+  for (const { timeline } of await readCatalogs(target, clusterId)) await requestDefault(target, timeline, 1);
   await clock.advance(130_000);
   expect(writer.status).toMatchObject({ rivalTimelines: 0, missingMs: 0 });
   expect((await cluster.restore()).originalClusterId).toBe(clusterId);
@@ -96,11 +96,11 @@ it('a restore of a base backup alone does not silently forget which clusters cam
   target.get = (name) => (name.includes('/segments/') ? Promise.reject(new Error('EIO')) : get(name));
   const [
     {
-      history,
+      timeline,
       copies: [base = expect.fail()],
     } = expect.fail(),
   ] = await readCatalogs(target);
-  const point = pointId({ ...base.position, timeline: shortIdOf(history) });
+  const point = pointId({ ...base.position, timeline: shortIdOf(timeline) });
   const warnings: string[] = [];
   await cluster.restore({ point, onDamage: ({ message }) => warnings.push(message) });
   target.get = get;

@@ -38,9 +38,9 @@ describe.for(recordings)('a recorded backup of format $recording, $name', ({ rec
     );
     for (const [object, content] of Object.entries(objects)) target.objects.set(object, Buffer.from(content, 'base64'));
     clock.jumpWall(endMs - clock.wallMs());
-    const restore = async (moment: PointQuery) => {
+    const restore = async (query: PointQuery) => {
       const disk = new SimulatedDisk();
-      const options = { disk, target, key, compression: compressionNow, bumpRevision: 0, ...moment };
+      const options = { disk, target, key, compression: compressionNow, bumpRevision: 0, ...query };
       const { revision, point, snapDirectory } = await restoreBackup(options);
       return { revision, point, content: contentOf(await Database.open({ disk, path: `${snapDirectory}/db` })) };
     };
@@ -56,9 +56,9 @@ describe.for(recordings)('a recorded backup of format $recording, $name', ({ rec
 
   it('gives what its own release gave: the newest state, by time, by revision, and by the point of each', async () => {
     const { restore } = await recorded();
-    for (const { moment, revision, content } of restores.filter((_, at) => !key || at % 5 === 0)) {
-      const first = await restore(moment);
-      expect.soft(first, JSON.stringify(moment)).toMatchObject({ revision, content });
+    for (const { moment: query, revision, content } of restores.filter((_, at) => !key || at % 5 === 0)) {
+      const first = await restore(query);
+      expect.soft(first, JSON.stringify(query)).toMatchObject({ revision, content });
       expect.soft(await restore({ point: first.point }), first.point).toEqual(first);
     }
   });
@@ -73,10 +73,10 @@ describe.for(recordings)('a recorded backup of format $recording, $name', ({ rec
     await cluster.clock.advance(60_000);
     // The restored cluster cannot continue a timeline that names the entries of another log.
     expect(writer.status).toMatchObject({ missingMs: 0, failures: 0, restarts: format === 1 ? 0 : 1 });
-    expect((await readCatalogs(target)).map(({ history }) => isFormat1(history))).toEqual([false, format === 1]);
+    expect((await readCatalogs(target)).map(({ timeline }) => isFormat1(timeline))).toEqual([false, format === 1]);
     expect((await cluster.restore({ key })).content).toEqual(cluster.content);
-    for (const { moment, revision, content } of restores.filter(({ moment }) => moment.atMs).slice(-3)) {
-      expect(await restore(moment)).toMatchObject({ revision, content });
+    for (const { moment: query, revision, content } of restores.filter(({ moment: query }) => query.atMs).slice(-3)) {
+      expect(await restore(query)).toMatchObject({ revision, content });
     }
   });
 

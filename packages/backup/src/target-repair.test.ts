@@ -98,7 +98,7 @@ it('a base backup is taken on request', async () => {
   const cluster = await LoggedCluster.create();
   cluster.start();
   await cluster.write(10);
-  for (const { history } of await readCatalogs(cluster.target)) await requestBase(cluster.target, history, 1);
+  for (const { timeline } of await readCatalogs(cluster.target)) await requestBase(cluster.target, timeline, 1);
   await cluster.write(90);
   expect(cluster.target.named('/bases/')).toHaveLength(2);
   expect(cluster.target.named('/notes/')).toEqual([]);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { BackupError } from './backup-error.ts';
-import { findMoment } from './restore/find-point.ts';
+import { findPoint } from './restore/find-point.ts';
 import type { PointQuery } from './restore/found-point.ts';
 import { DatabaseSource } from './source/database-source.ts';
 import type { BackupTarget } from './target/backup-target.ts';
@@ -22,7 +22,7 @@ async function write(cluster: SmallCluster, seconds: number) {
 /** Each time is exact to a second, or is refused with a recovery point on each side. Returns how many are refused. */
 async function countInDoubt(cluster: SmallCluster, times: { atMs: number; revision: number }[]) {
   await cluster.clock.advance(120_000);
-  const find = (query: PointQuery) => findMoment(cluster.target, { compression: compressionNow }, query);
+  const find = (query: PointQuery) => findPoint(cluster.target, { compression: compressionNow }, query);
   let inDoubt = 0;
   for (const { atMs, revision } of times) {
     const found = await find({ atMs }).catch((error: BackupError) => error);
@@ -138,7 +138,7 @@ it.each([
   if (changesRole) cluster.setRole('admin', false);
   else cluster.appliedIndex++;
   await clock.advance(60_000);
-  expect(await findMoment(target, { compression: compressionNow }, { atMs })).toMatchObject({ revision: 21 });
+  expect(await findPoint(target, { compression: compressionNow }, { atMs })).toMatchObject({ revision: 21 });
   const outcome = await cluster.restore({ atMs }).catch((error) => error);
   if (!changesRole) return expect(outcome.content).toEqual(cluster.content);
   expect(outcome.message).toContain('changes of users, roles or leases may be missing');
@@ -159,7 +159,7 @@ it('a revision between two windows is refused with their ends', async () => {
   await cluster.clock.advance(60_000);
   const points = offeredIn(await cluster.restore({ revision: 15 }).catch((error) => error));
   const restored = await Promise.all(
-    points.map((point) => findMoment(cluster.target, { compression: compressionNow }, { point })),
+    points.map((point) => findPoint(cluster.target, { compression: compressionNow }, { point })),
   );
   expect(restored.map(({ revision }) => revision)).toEqual([11, 21]);
 });

@@ -59,7 +59,7 @@ it.each([{ keepMs: minute }, { sizeBytesMax: 1 }])('a rival outlasts %o until th
   await clock.advance(63 * minute);
   expect(writer.status.missingMs).toBeGreaterThan(60 * minute);
   expect(await contentsOf(empty, await choicesOf(empty))).toEqual([empty.content, original.content]);
-  for (const { history } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, history, 1);
+  for (const { timeline } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, timeline, 1);
   await clock.advance(63 * minute);
   expect(target.named('/000001-')).toEqual([]);
 });
@@ -71,14 +71,14 @@ it('a timeline that was written beside a newer one stays a rival when the beginn
   const other = await LoggedCluster.create({ beside: original });
   const writer = other.start({ keepMs: minute });
   await clock.advance(2000);
-  for (const { history } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, history, 1);
+  for (const { timeline } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, timeline, 1);
   await clock.advance(5 * minute);
   expect(writer.status.missingMs).toBe(0);
   await backUp(original, () => original.write(3));
   for (let round = 0; round < 3; round++) {
     await clock.advance(5 * minute);
     await other.write(3);
-    for (const { history } of (await readCatalogs(target)).slice(0, 1)) await requestBase(target, history, round);
+    for (const { timeline } of (await readCatalogs(target)).slice(0, 1)) await requestBase(target, timeline, round);
   }
   await clock.advance(63 * minute);
   expect(writer.status.missingMs).toBeGreaterThan(0);
@@ -102,7 +102,7 @@ describe("a clone's base backup", () => {
     arrive();
     const [catalog] = await readCatalogs(target);
     const { end, writer } = catalog?.changes.findLast(({ to }) => to === 3) ?? expect.fail();
-    for (const timeline of [writer, shortIdOf(catalog?.history ?? expect.fail())]) {
+    for (const timeline of [writer, shortIdOf(catalog?.timeline ?? expect.fail())]) {
       const outcome = await original.restore({ point: pointId({ ...end, timeline }) }).catch((error) => error);
       expect(outcome.message).toMatch(/another cluster|a clone/);
     }
@@ -148,7 +148,7 @@ describe('between two listings of a large target', () => {
     other.put('of', 'the other');
     if (what === 'continues') await backUp(other);
     await backUp(cluster, async () => {
-      for (const { history } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, history, 1);
+      for (const { timeline } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, timeline, 1);
       await clock.advance(20_000);
     });
     const writer = await listedSeldom(cluster);

@@ -22,7 +22,7 @@ describe.runIf(hasBrowser)('the backups in the console', () => {
       await put(endpoint, `/config/${service}/database`, `{"host":"${service}-db.internal","port":5432}`);
       await put(endpoint, `/config/${service}/limits`, '{"requests":100}');
     }
-    const momentMs = Date.now() + 3000;
+    const atMs = Date.now() + 3000;
     await sleep(6000);
     await gateway(endpoint, 'kv/deleterange', {
       key: base64('/config/checkout/'),
@@ -36,7 +36,7 @@ describe.runIf(hasBrowser)('the backups in the console', () => {
     await using window = await openConsole(endpoint, 'backups');
     const { page, complaints } = window;
     await page.getByText('Drag to a moment, or type it').waitFor();
-    await page.getByLabel('Moment', { exact: true }).fill(localTime(momentMs));
+    await page.getByLabel('Moment', { exact: true }).fill(localTime(atMs));
     await page.getByLabel('Moment', { exact: true }).blur();
     await page.getByText('4 keys changed since revision').waitFor();
     await page.getByRole('button', { name: 'changed /config/billing/limits' }).click();

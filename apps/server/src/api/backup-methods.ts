@@ -1,5 +1,5 @@
-import type { Moment } from '@quorate/backup';
-import { comparedKeys, keysOf, type ReadableMoment } from '@quorate/backup/recover';
+import type { PointQuery } from '@quorate/backup';
+import { comparedKeys, keysOf, type ReadablePoint } from '@quorate/backup/recover';
 import { type AnyMethod, etcdError, RpcError, StatusCode } from '@quorate/grpc-server';
 import type { MemberBackups } from '@quorate/member';
 import { type BackupKeys, type BackupMoment, type KeyValue, services } from '@quorate/protocol';
@@ -19,7 +19,7 @@ export function backupMethods(api: Api, backups: MemberBackups): AnyMethod[] {
   return [
     ownMethod(api, service.Status, () => backups.describe()),
     ownMethod(api, service.Range, ({ request: { moment, limit, keysOnly, ...range } }) => {
-      const read = async (opened: ReadableMoment) => {
+      const read = async (opened: ReadablePoint) => {
         const { items, nextKey } = await collectPage(keysOf(opened, range), limit, ({ value }) =>
           keysOnly ? 0 : value.length,
         );
@@ -27,10 +27,10 @@ export function backupMethods(api: Api, backups: MemberBackups): AnyMethod[] {
         if (opened.revision > backend.member.revision()) await pipeline.member.linearizableBarrier();
         return { revision: opened.revision, kvs: keysOnly ? items.map(withoutValue) : items, nextKey };
       };
-      return readMoment(backups, moment, [range], read);
+      return readPoint(backups, moment, [range], read);
     }),
     ownMethod(api, service.Diff, ({ request: { moment, limit, keysOnly, ...range }, call }) => {
-      const read = async (opened: ReadableMoment) => {
+      const read = async (opened: ReadablePoint) => {
         const keys = comparedKeys(keysOf(opened, range), callingCluster(backend, call).keys(range));
         const { items, nextKey } = await collectPage(keys, limit, ({ isSame, before, after }) =>
           isSame ? undefined : keysOnly ? 0 : (before?.value.length ?? 0) + (after?.value.length ?? 0),
@@ -42,29 +42,29 @@ export function backupMethods(api: Api, backups: MemberBackups): AnyMethod[] {
         );
         return { revision: opened.revision, changes, nextKey };
       };
-      return readMoment(backups, moment, [range], read);
+      return readPoint(backups, moment, [range], read);
     }),
     ownMethod(api, service.Recover, ({ request, call }) => {
-      const read = (opened: ReadableMoment) => recoverKeys(opened, request, backend, call);
-      return readMoment(backups, request.moment, request.keys, read);
+      const read = (opened: ReadablePoint) => recoverKeys(opened, request, backend, call);
+      return readPoint(backups, request.moment, request.keys, read);
     }),
   ];
 }
 
-function momentOf({ atMs = 0, revision = 0 }: Partial<BackupMoment> = {}): Moment {
+function queryOf({ atMs = 0, revision = 0 }: Partial<BackupMoment> = {}): PointQuery {
   if (revision > 0) return { revision };
   return atMs > 0 ? { atMs } : {};
 }
 
-async function readMoment<Result extends object>(
+async function readPoint<Result extends object>(
   backups: MemberBackups,
   moment: BackupMoment | undefined,
   ranges: readonly BackupKeys[],
-  read: (moment: ReadableMoment) => Promise<Result>,
+  read: (point: ReadablePoint) => Promise<Result>,
 ) {
   if (ranges.some(({ key }) => key.length === 0)) throw etcdError('empty-key');
   try {
-    const result = await backups.moments.read(momentOf(moment), async (opened) => {
+    const result = await backups.points.read(queryOf(moment), async (opened) => {
       const { warnings = [], ...result } = { warnings: undefined, ...(await read(opened)) };
       return { ...result, warnings: opened.isUnconfirmed ? [unconfirmed, ...warnings] : warnings };
     });

@@ -1,11 +1,11 @@
-import type { RecoveringCluster } from '@quorate/backup/recover';
+import type { RunningCluster } from '@quorate/backup/recover';
 import { inPages, type KeyRange } from '@quorate/backup/recover';
 import type { Call, EtcdBackend, Responder } from '@quorate/grpc-server';
 import type { EncodedMessage } from '@quorate/grpc-server/client';
 import { type KeyValue, RangeRequest, RangeResponse, TxnRequest, TxnResponse } from '@quorate/protocol';
 
 /** The member's own cluster, read and written with the permissions of a caller. `keys` reads at `keysRevision`. */
-export function callingCluster(backend: EtcdBackend, call: Call, keysRevision = 0): RecoveringCluster {
+export function callingCluster(backend: EtcdBackend, call: Call, keysRevision = 0): RunningCluster {
   const range = (request: RangeRequest) => readRange(backend, call, request);
   return {
     async *keys(wanted): AsyncGenerator<KeyValue> {

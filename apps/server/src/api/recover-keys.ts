@@ -1,4 +1,4 @@
-import { keyChanges, keysOf, type ReadableMoment, RecoveryPlan } from '@quorate/backup/recover';
+import { keyChanges, keysOf, type ReadablePoint, RecoveryPlan } from '@quorate/backup/recover';
 import { type Call, type EtcdBackend, RpcError } from '@quorate/grpc-server';
 import { keyText } from '@quorate/mvcc-store/structures';
 import { type BackupRecoverRequest, RecoveryAction, ResponseHeader } from '@quorate/protocol';
@@ -6,7 +6,7 @@ import { callingCluster, currentRevision } from './calling-cluster.ts';
 
 /** Plans a recovery with the caller's permissions, and unless it is a dry run, writes until the call is cancelled. */
 export async function recoverKeys(
-  opened: ReadableMoment,
+  opened: ReadablePoint,
   { keys, overwrite, dryRun, previewRevision }: BackupRecoverRequest,
   backend: EtcdBackend,
   call: Call,

@@ -26,7 +26,7 @@ export function otherBranchesOf(
 ): Promise<readonly OtherBranch[]> {
   return readOtherBranches(catalog, newestBranchesOf(catalog), reading, agreeing).catch(async (error) => {
     // The next listing leaves it out.
-    if (error instanceof DamagedObjectError) await reportDamage(reading.target, catalog.history, [error.objectName]);
+    if (error instanceof DamagedObjectError) await reportDamage(reading.target, catalog.timeline, [error.objectName]);
     throw error;
   });
 }
@@ -35,14 +35,14 @@ export function otherBranchesOf(
 export async function verifyOneBranch(catalog: Catalog, reading: Reading, requestId: number): Promise<void> {
   const [other] = await otherBranchesOf(catalog, reading);
   if (other === undefined) return;
-  await requestBase(reading.target, catalog.history, requestId).catch(() => {});
+  await requestBase(reading.target, catalog.timeline, requestId).catch(() => {});
   const what = other.end === undefined ? 'is damaged' : 'has other changes than the rest of its timeline';
   const until = 'so a restore needs --point until the next base backup';
   throw new BackupError('ambiguous', `${other.segment.name} ${what}, ${until}`);
 }
 
 export async function readOtherBranches(
-  { history }: Catalog,
+  { timeline }: Catalog,
   { branch, strays }: Branches,
   reading: Reading,
   agreeing = new Set<string>(),
@@ -51,7 +51,7 @@ export async function readOtherBranches(
   for (const name of agreeing) if (!strays.some((each) => each.name === name)) agreeing.delete(name);
   for (const segment of strays.filter(({ name }) => !agreeing.has(name))) {
     // A damaged one may be a clone's.
-    const end = await readSegmentEnd(history, segment, reading).catch(ignoreUnlessMissing);
+    const end = await readSegmentEnd(timeline, segment, reading).catch(ignoreUnlessMissing);
     if (end === undefined || (await differs(end, branch, reading))) others.push({ segment, end });
     else agreeing.add(segment.name);
   }

@@ -71,7 +71,7 @@ export async function readEnd(catalog: Catalog, options: Reading): Promise<Timel
   const damaged: string[] = [];
   for (const segment of newest.slice(0, segmentsMax)) {
     try {
-      return { ...(await readSegmentEnd(catalog.history, segment, options)), catalog, damaged };
+      return { ...(await readSegmentEnd(catalog.timeline, segment, options)), catalog, damaged };
     } catch (error) {
       if (!(error instanceof DamagedObjectError)) throw error;
       damaged.push(segment.name);

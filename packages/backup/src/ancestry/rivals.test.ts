@@ -40,7 +40,7 @@ function timeline(number: number, fromSecond: number, toSecond: number, revision
   const at = (second: number) => ({ runMs: second * 1000, atMs: second * 1000, toMs: second * 1000 });
   const position = { revision, step: 0 };
   return {
-    history: newTimeline('0'.repeat(16), number, 0, '0'.repeat(8)),
+    timeline: newTimeline('0'.repeat(16), number, 0, '0'.repeat(8)),
     copies: [{ ...at(fromSecond), position, revision }],
     changes: [{ ...at(toSecond), start: position, end: position }],
     damaged: [],
@@ -53,8 +53,8 @@ const [baseless, lasting, empty] = [{ ...third, copies: [] }, timeline(2, 20, 60
 
 it.each<[string, Catalog[], number, Partial<Descent> | undefined, Catalog[]]>([
   ['descends from all', [third, second, first], 0, { rivals: [] }, []],
-  ['names one', [third, second, first], 0, { rivals: [first.history.id] }, [first]],
-  ['names one that has expired', [third, second], 0, { rivals: [first.history.id] }, []],
+  ['names one', [third, second, first], 0, { rivals: [first.timeline.id] }, [first]],
+  ['names one that has expired', [third, second], 0, { rivals: [first.timeline.id] }, []],
   ['cannot be read', [third, second, first], 0, undefined, [second, first]],
   ['is not the newest', [third, second, first], 1, { rivals: [] }, [third]],
   ['was chosen over one that is still written', [third, lasting], 0, { rivals: [], chosen: 'x' }, [lasting]],

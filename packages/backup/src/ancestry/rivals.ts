@@ -72,14 +72,14 @@ export function lineageAfter(
 ): Lineage {
   const rivals = current.flatMap(({ catalog, descent, evidence }) => {
     // After a lost disk, the empty cluster begins a second timeline. The lost one must stay a rival of that one too.
-    const earlier = descent?.rivals ?? earlierRivalsOf(catalog, descent, catalogs).map(({ history }) => history.id);
+    const earlier = descent?.rivals ?? earlierRivalsOf(catalog, descent, catalogs).map(({ timeline }) => timeline.id);
     // A first leader dies before any key is written. Its timeline proves nothing, but has nothing to lose either.
     const isRival = !descends(evidence) && (newestKnown(catalog).end.revision > 1 || descent?.chosen);
-    return isRival ? [...earlier, catalog.history.id] : earlier;
+    return isRival ? [...earlier, catalog.timeline.id] : earlier;
   });
   const ancestors = current.filter(({ evidence }) => descends(evidence)).map(({ descent }) => descent);
   return {
-    rivals: catalogs.map(({ history }) => history.id).filter((id) => id === forkedId || rivals.includes(id)),
+    rivals: catalogs.map(({ timeline }) => timeline.id).filter((id) => id === forkedId || rivals.includes(id)),
     chosen: ancestors.find((each) => each?.chosen)?.chosen,
     restoredFrom: ancestors.find((each) => each?.restoredFrom)?.restoredFrom,
   };
@@ -87,7 +87,7 @@ export function lineageAfter(
 
 /** Whether another cluster was restored from the one with these timelines, and began after its last write. */
 export function isSucceeded(timelines: readonly Catalog[], { restoredFrom = {} }: Lineage): boolean {
-  return timelines.every((each) => newestKnown(each).atMs <= (restoredFrom[each.history.clusterId] ?? -1));
+  return timelines.every((each) => newestKnown(each).atMs <= (restoredFrom[each.timeline.clusterId] ?? -1));
 }
 
 /**
@@ -103,16 +103,16 @@ export function rivalsOf(own: Catalog, descent: Descent | undefined, catalogs: r
 function earlierRivalsOf(own: Catalog, descent: Descent | undefined, catalogs: readonly Catalog[]): readonly Catalog[] {
   const restorable = catalogs.slice(catalogs.indexOf(own) + 1).filter(({ copies }) => copies.length > 0);
   // The last segments are damaged. They may have named the timeline from before a lost disk, so assume that they did.
-  if (descent === undefined && !isFormat1(own.history)) return restorable;
+  if (descent === undefined && !isFormat1(own.timeline)) return restorable;
   const { rivals, chosen, stamp, isPolled } = descent ?? {};
   // The operator has just chosen this cluster, and its first base backup fails. A restore then needs an earlier
   // timeline, and the newest of those may be the rejected cluster's.
   if (own.copies.length === 0 && (chosen !== undefined || rivals?.length)) return restorable;
-  if (rivals !== undefined) return restorable.filter(({ history }) => rivals.includes(history.id));
+  if (rivals !== undefined) return restorable.filter(({ timeline }) => rivals.includes(timeline.id));
   // An earlier release has recorded no rivals. A cluster that loses its disks begins again with low revisions. So does
   // one that is restored to an earlier point, but its first base backup has keys.
   const first = own.copies[0]?.revision ?? Number.POSITIVE_INFINITY;
-  const mayBeRestored = isFormat1(own.history) || isPolled || stamp?.origin !== undefined;
+  const mayBeRestored = isFormat1(own.timeline) || isPolled || stamp?.origin !== undefined;
   if (mayBeRestored && first > 1) return [];
   return restorable.filter((each) => (windowsOf(each).at(-1)?.to.revision ?? 0) > first);
 }

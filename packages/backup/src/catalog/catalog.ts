@@ -47,7 +47,7 @@ export interface FoldedSegments {
 /** The backups in one timeline. */
 export interface Catalog {
   /** The timeline. This field and the next two keep their released names. */
-  readonly history: Timeline;
+  readonly timeline: Timeline;
   /** The base backups, oldest first. */
   readonly copies: readonly BaseBackup[];
   /** The segments, in the order of their first revisions. They may overlap. */
@@ -129,13 +129,13 @@ export async function readCatalogsWith(
   return [...collected.values()].map((builder) => builder.build()).sort(newestFirst);
 }
 
-export function newestFirst({ history: a }: Catalog, { history: b }: Catalog): number {
+export function newestFirst({ timeline: a }: Catalog, { timeline: b }: Catalog): number {
   return numberOf(b) - numberOf(a) || b.begunMs - a.begunMs;
 }
 
 /** The newest thing that a timeline has heard of, whether it can be restored or not. */
-export function newestKnown({ history, changes, copies, damaged }: Catalog): Omit<UnusableObject, keyof StoredObject> {
-  let [end, runMs, atMs] = [{ revision: 0, step: 0 }, 0, history.begunMs];
+export function newestKnown({ timeline, changes, copies, damaged }: Catalog): Omit<UnusableObject, keyof StoredObject> {
+  let [end, runMs, atMs] = [{ revision: 0, step: 0 }, 0, timeline.begunMs];
   const note = (position: Position, itsRunMs: number, itsMs: number): void => {
     end = laterOf(end, position);
     if (itsRunMs >= runMs) [runMs, atMs] = [itsRunMs, itsMs];
@@ -148,12 +148,12 @@ export function newestKnown({ history, changes, copies, damaged }: Catalog): Omi
 
 /** For how long writers have run so far. */
 export function newestRunMs(catalogs: readonly Catalog[]): number {
-  return catalogs.reduce((ms, each) => (isFormat1(each.history) ? ms : Math.max(ms, newestKnown(each).runMs)), 0);
+  return catalogs.reduce((ms, each) => (isFormat1(each.timeline) ? ms : Math.max(ms, newestKnown(each).runMs)), 0);
 }
 
 /** The timelines of each cluster id. */
 export function byCluster(catalogs: readonly Catalog[]): readonly (readonly Catalog[])[] {
-  return [...Map.groupBy(catalogs, ({ history }) => history.clusterId).values()];
+  return [...Map.groupBy(catalogs, ({ timeline }) => timeline.clusterId).values()];
 }
 
 /** The stored size of everything in a timeline, in bytes. */
@@ -172,13 +172,13 @@ export function writersOf({ copies, changes, folded = [] }: Catalog): ReadonlySe
 }
 
 /** Whether a writer's member has turned out to differ from the others. Without a writer, whether any has. */
-export function isSuspect({ history, notes }: Pick<Catalog, 'history' | 'notes'>, writer = ''): boolean {
-  return notes.some((name) => name.startsWith(suspectNoteName(history, writer.slice(0, tagDigits))));
+export function isSuspect({ timeline, notes }: Pick<Catalog, 'timeline' | 'notes'>, writer = ''): boolean {
+  return notes.some((name) => name.startsWith(suspectNoteName(timeline, writer.slice(0, tagDigits))));
 }
 
 /** The ids of the members that do not see this target, and continue the backups elsewhere when they lead. */
-export function unsharedWith({ history, notes }: { history: TimelineFolder; notes: readonly string[] }): string[] {
-  const prefix = unsharedNoteName(history);
+export function unsharedWith({ timeline, notes }: { timeline: TimelineFolder; notes: readonly string[] }): string[] {
+  const prefix = unsharedNoteName(timeline);
   return notes.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
 }
 
@@ -255,7 +255,7 @@ class CatalogBuilder {
       else if (later) Object.assign(base, { confirmedFrom: Number(later.slice(note.length)) });
     }
     return {
-      history: this.#timeline,
+      timeline: this.#timeline,
       copies: bases,
       changes: changes.sort((a, b) => comparePositions(a.start, b.start) || a.runMs - b.runMs),
       checks: this.#checks.sort((a, b) => a.atMs - b.atMs),

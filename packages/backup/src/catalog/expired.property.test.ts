@@ -23,7 +23,7 @@ function randomCatalog(number: number, random: SeededRandom): Catalog {
     if (hour === 0 || random.oneIn(3)) bases.push({ ...base, isUnconfirmed: random.oneIn(3) } as unknown as BaseBackup);
   }
   const timeline = newTimeline('0'.repeat(16), number, 10 * number * hourMs, '0'.repeat(8));
-  return { history: timeline, copies: bases, changes, checks: [], unfinished: [], damaged: [], notes: [] };
+  return { timeline, copies: bases, changes, checks: [], unfinished: [], damaged: [], notes: [] };
 }
 
 it('expiry keeps the newest recovery point of the cluster and of each rival, whatever the limits are', () => {
@@ -34,7 +34,7 @@ it('expiry keeps the newest recovery point of the cluster and of each rival, wha
     const own = catalogs[random.below(2)] as Catalog;
     const rivals = catalogs.filter((each) => each !== own && random.oneIn(2));
     const { bases, names } = expired(catalogs, {
-      timelineId: own.history.id,
+      timelineId: own.timeline.id,
       runMs: (50 + random.below(50)) * hourMs,
       wallMs: random.below(200) * hourMs,
       keepMs: random.below(60) * hourMs,

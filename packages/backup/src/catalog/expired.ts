@@ -60,7 +60,7 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
   const remove = (items: readonly Item[]): void => {
     for (const item of items) removed.add(keyOf(item));
   };
-  const own = catalogs.find(({ history }) => history.id === retention.timelineId);
+  const own = catalogs.find(({ timeline }) => timeline.id === retention.timelineId);
   const isRival = (catalog: Catalog) => catalog.copies.length > 0 && retention.rivals?.includes(catalog);
   const isConfirmed = (base: BaseBackup) => !base.isUnconfirmed;
   const isReplaced = (catalog: Catalog) => catalog !== own && own?.copies.some(isConfirmed) && !isRival(catalog);
@@ -70,7 +70,7 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
   for (const catalog of catalogs) {
     const newest = newestKnown(catalog);
     // Writers of format 1 did not count their time. It ended where that of format 2 began.
-    const sinceNewestMs = retention.runMs - (isFormat1(catalog.history) ? 0 : newest.runMs);
+    const sinceNewestMs = retention.runMs - (isFormat1(catalog.timeline) ? 0 : newest.runMs);
     // The count of another timeline may lag far behind. It is silent at most for as long as this one has been written.
     const silentMs = catalog === own ? sinceNewestMs : Math.min(sinceNewestMs, retention.runMs - ownSinceMs);
     const isOlder = (keepMs: number, { runMs, atMs }: { runMs: number; atMs: number }): boolean => {
@@ -109,9 +109,9 @@ export function expired(catalogs: readonly Catalog[], retention: Retention): Exp
     // What must stay of a rival does not cost the cluster its own recovery points.
     if (catalog !== own && isRival(catalog)) excessBytes -= remainingBytes(everythingIn(catalog));
   }
-  const folded = catalogs.flatMap(({ history, changes, folded = [] }) => {
+  const folded = catalogs.flatMap(({ timeline, changes, folded = [] }) => {
     const base = folded.findLast((each) => removed.has(each))?.base;
-    return base === undefined ? [] : [{ timeline: history, base, keptName: changes.at(-1)?.name }];
+    return base === undefined ? [] : [{ timeline, base, keptName: changes.at(-1)?.name }];
   });
   const bases = catalogs.flatMap(({ copies }) => copies.filter((base) => removed.has(base)));
   const kept = catalogs.filter((each) => each === own || isRival(each)).flatMap(({ copies }) => copies.slice(-1));
@@ -150,12 +150,12 @@ export async function removeExpired(target: BackupTarget, { bases, names, folded
  * Leaves out a base backup if another writer has stored the changes that lead to it: one of the two may be a clone.
  * An outline shows that only for the last few, but a timeline gets a proven one soon after a clone has written to it.
  */
-function undisputedBases({ history, copies, changes }: Catalog): readonly BaseBackup[] {
+function undisputedBases({ timeline, copies, changes }: Catalog): readonly BaseBackup[] {
   const isDisputed = (base: BaseBackup, writer = writerOfBase(base)) =>
     changes.some(
       (each) => each.writer !== writer && isBefore(each.start, base.position) && !isBefore(each.end, base.position),
     );
-  const from = isFormat1(history) ? undefined : changes[0]?.start;
+  const from = isFormat1(timeline) ? undefined : changes[0]?.start;
   return copies.filter((base) => from === undefined || !isBefore(from, base.position) || !isDisputed(base));
 }
 
@@ -170,7 +170,7 @@ function before(base: BaseBackup, { copies, changes, damaged, folded = [] }: Cat
 }
 
 function everythingIn(catalog: Catalog): readonly Item[] {
-  const { history: timeline, copies, changes, checks, unfinished, damaged, notes, folded = [] } = catalog;
+  const { timeline, copies, changes, checks, unfinished, damaged, notes, folded = [] } = catalog;
   const others = [...checks.map(({ name }) => name), ...notes, ...(isFormat1(timeline) ? [] : [headName(timeline)])];
   const empty = others.map((name) => ({ name, sizeBytes: 0 }));
   return [...copies, ...changes, ...folded, ...unfinished, ...damaged, ...empty];
@@ -188,7 +188,7 @@ function merged({ changes }: Catalog, { ownSegments }: Retention): readonly Segm
 }
 
 /** Notes about damaged objects and unconfirmed base backups that are gone. */
-function staleNotes({ history: timeline, notes, damaged, copies }: Catalog): readonly StoredObject[] {
+function staleNotes({ timeline, notes, damaged, copies }: Catalog): readonly StoredObject[] {
   const needed = new Set(damaged.map(({ name }) => damageNoteName(timeline, name)));
   // Such a note is stored before its base backup, which may arrive after a later one.
   const oldest = unconfirmedNoteName(timeline, Math.max(0, (copies[0]?.runMs ?? 0) - futureMsMax));

@@ -10,11 +10,11 @@ export function lastCheck(catalogs: readonly Catalog[]): Check | undefined {
 /** Stores beside the backups that a revision was restored and compared, in place of earlier checks. */
 export async function storeCheck(
   target: BackupTarget,
-  { history, checks }: Pick<Catalog, 'history' | 'checks'>,
+  { timeline, checks }: Pick<Catalog, 'timeline' | 'checks'>,
   revision: number,
   atMs: number,
 ): Promise<void> {
-  const name = checkName(history, revision, atMs);
+  const name = checkName(timeline, revision, atMs);
   await target.put(name, new Uint8Array(0));
   if (checks.length > 0) await target.remove(checks.map((check) => check.name).filter((each) => each !== name));
 }

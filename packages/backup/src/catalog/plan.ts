@@ -86,7 +86,7 @@ export function planPositions(
 
 /** The branches of a timeline's newest point. They are only worked out if it has several writers. */
 export function newestBranchesOf(catalog: Catalog): Branches {
-  const window = isFormat1(catalog.history) ? undefined : windowsOf(catalog).at(-1);
+  const window = isFormat1(catalog.timeline) ? undefined : windowsOf(catalog).at(-1);
   const isShared = window?.changes.some(({ writer }) => writer !== window.changes[0]?.writer);
   const plan = window && isShared && planPositions(window, window.to, window.to);
   return window && plan ? branchesOf(window, plan.copy, window.to) : { branch: [], strays: [] };

@@ -96,7 +96,7 @@ export function currentTimelines([newest, ...others]: readonly Catalog[]): reado
   const rivals = others.filter((catalog) => {
     const { atMs, runMs } = newestKnown(catalog);
     // During an upgrade, members of both releases write in turn. Format 1 has only the wall clock, which may be wrong.
-    const laterMs = isFormat1(catalog.history) ? atMs - newestKnown(newest).atMs : runMs - begunRunMs;
+    const laterMs = isFormat1(catalog.timeline) ? atMs - newestKnown(newest).atMs : runMs - begunRunMs;
     return catalog.copies.length > 0 && laterMs > clockSkewMsMax;
   });
   return [newest, ...rivals];
@@ -104,13 +104,13 @@ export function currentTimelines([newest, ...others]: readonly Catalog[]): reado
 
 /** Whether two timelines are of different clusters: they have different ids, or were written at the same time. */
 export function areOfDifferentClusters(a: Catalog, b: Catalog): boolean {
-  const outlasts = (one: Catalog, other: Catalog) => newestKnown(one).atMs > other.history.begunMs + clockSkewMsMax;
-  return a.history.clusterId !== b.history.clusterId || (outlasts(a, b) && outlasts(b, a));
+  const outlasts = (one: Catalog, other: Catalog) => newestKnown(one).atMs > other.timeline.begunMs + clockSkewMsMax;
+  return a.timeline.clusterId !== b.timeline.clusterId || (outlasts(a, b) && outlasts(b, a));
 }
 
 /** The id of the last recovery point in a window. */
-export function lastPointOf({ history }: Catalog, { to }: Window): string {
-  return pointId({ ...to, timeline: shortIdOf(history) });
+export function lastPointOf({ timeline }: Catalog, { to }: Window): string {
+  return pointId({ ...to, timeline: shortIdOf(timeline) });
 }
 
 /** Why something cannot be restored, with what can. */

@@ -2,7 +2,7 @@ import { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { encodeObject } from '../object/encoding.ts';
 import { EntryBlocks, entryKind } from '../object/entry.ts';
-import { findMoment } from '../restore/find-point.ts';
+import { findPoint } from '../restore/find-point.ts';
 import { FaultyTarget } from '../testdata/faulty-target.ts';
 import { clusterId, compressionNow } from '../testdata/small-cluster.ts';
 
@@ -28,7 +28,7 @@ it.each([
   await target.put(`${folder}/copies/${revision(2)}-${ms(5000)}-00000000/000000.last`, Uint8Array.of(0));
   await target.put(segment, await encodeObject(entries.finish(), format));
   if (isDamaged) target.flip(segment);
-  const finding = findMoment(target, format, { atMs });
+  const finding = findPoint(target, format, { atMs });
   if (offer === undefined) expect(await finding).toMatchObject({ revision: 2 });
   else await expect(finding).rejects.toThrow(offer);
 });

@@ -1,6 +1,6 @@
 import { KeyValue, RangeRequest } from '@quorate/protocol';
 import { keyAfter as nextKey } from '@quorate/protocol/conventions';
-import type { OpenMoment } from '../restore/open-moment.ts';
+import type { OpenPoint } from '../restore/open-point.ts';
 import type { KeyRange } from './running-cluster.ts';
 
 /** Keys read at a time. */
@@ -21,7 +21,7 @@ export interface KeyPage {
 
 /** The keys of a recovery point, in order. */
 export function keysOf(
-  { store, revision }: Pick<OpenMoment, 'store' | 'revision'>,
+  { store, revision }: Pick<OpenPoint, 'store' | 'revision'>,
   range: KeyRange,
 ): AsyncGenerator<KeyValue> {
   return inPages(range, async (request) => {

@@ -21,11 +21,6 @@ export interface PlannedRecovery {
   readonly action: RecoveryAction;
 }
 
-/** A cluster that is asked for single leases, because only a user who may read the keys of all leases may list them. */
-export interface RecoveringCluster extends Omit<RunningCluster, 'leases'> {
-  hasLease(id: bigint): Promise<boolean>;
-}
-
 export interface RecoveryChoices {
   /** Whether keys that were changed since the recovery point are replaced too. */
   readonly overwrites: boolean;
@@ -48,7 +43,7 @@ export class RecoveryPlan {
 
   /** Plans the changes for which `includes` is true. */
   static async of(
-    cluster: RecoveringCluster,
+    cluster: RunningCluster,
     changes: AsyncIterable<KeyChange>,
     choices: RecoveryChoices,
     includes: (key: Uint8Array) => boolean,

@@ -21,6 +21,7 @@ export interface RunningCluster {
   /** The keys of a range in order, all at one revision. */
   keys(range: KeyRange): AsyncIterable<KeyValue>;
   get(key: Uint8Array): Promise<KeyValue | undefined>;
-  leases(): Promise<Iterable<bigint>>;
+  /** Leases are asked for one by one, because only a user who may read the keys of all leases may list them. */
+  hasLease(id: bigint): Promise<boolean>;
   txn(request: TxnRequest): Promise<TxnResponse>;
 }

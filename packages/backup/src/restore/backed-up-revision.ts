@@ -15,7 +15,7 @@ export async function backedUpRevision(
   let revision = 0;
   for (const catalog of await readOutlines(reading.target, undefined, clock)) {
     const isOwn =
-      catalog.history.clusterId === clusterId ||
+      catalog.timeline.clusterId === clusterId ||
       (host !== undefined && host === (await hostOf(catalog, catalog.changes.at(-1), reading)));
     if (isOwn) revision = Math.max(revision, newestKnown(catalog).end.revision);
   }

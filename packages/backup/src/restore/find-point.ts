@@ -35,7 +35,7 @@ const emptyCatalog = { copies: [], changes: [], checks: [], unfinished: [], dama
  * Finds what has to be read for a recovery point. Rejects with `unreachable`, and says what is there; with `ambiguous`,
  * and names the choices; with `damaged` if the newest known write cannot be restored; or as `requireCertain` does.
  */
-export async function findMoment(target: BackupTarget, format: ReadFormat, query: PointQuery): Promise<FoundPoint> {
+export async function findPoint(target: BackupTarget, format: ReadFormat, query: PointQuery): Promise<FoundPoint> {
   const reading = { target, format };
   return findPointIn(await listUpToHeads(() => readCatalogs(target), reading), reading, query);
 }
@@ -51,14 +51,14 @@ export async function listUpToHeads(
   let catalogs = await list();
   const heads: Head[] = [];
   for (const newest of byCluster(catalogs).flatMap((own) => own.slice(0, 1))) {
-    for await (const head of readHeads(reading, newest.history.clusterId)) {
-      if (numberOf(head.timeline) < numberOf(newest.history)) break;
+    for await (const head of readHeads(reading, newest.timeline.clusterId)) {
+      if (numberOf(head.timeline) < numberOf(newest.timeline)) break;
       // The head of a timeline that was deleted by hand counts only until another one is written.
-      if (head.timeline.id === newest.history.id || head.segment.runMs > newestKnown(newest).runMs) heads.push(head);
+      if (head.timeline.id === newest.timeline.id || head.segment.runMs > newestKnown(newest).runMs) heads.push(head);
     }
   }
   const catalogOf = ({ timeline }: Head): Catalog =>
-    catalogs.find((each) => each.history.id === timeline.id) ?? { ...emptyCatalog, history: timeline };
+    catalogs.find((each) => each.timeline.id === timeline.id) ?? { ...emptyCatalog, timeline };
   const isShort = (head: Head, catalog = catalogOf(head), { end, runMs } = head.segment) =>
     isBefore(windowsOf(catalog).at(-1)?.to ?? end, end) || !catalog.changes.some((each) => each.runMs >= runMs);
   for (let count = 1; count < listingsMax && heads.some((head) => isShort(head)); count++) catalogs = await list();
@@ -78,7 +78,7 @@ export async function currentClusters(
 ): Promise<readonly Catalog[]> {
   let clusters = byCluster(catalogs);
   const restorable = clusters.filter(hasBase);
-  const preferred = restorable.find(([newest]) => newest?.history.clusterId === preferredId);
+  const preferred = restorable.find(([newest]) => newest?.timeline.clusterId === preferredId);
   if (preferred !== undefined || restorable.length < 2) return preferred ?? catalogs;
   for (const own of restorable) {
     const { summary = {} } = (own[0] && (await readEnd(own[0], reading).catch(ignoreUnreadable))) ?? {};
@@ -101,14 +101,14 @@ export async function findPointIn(
   const point = query.point === undefined ? undefined : parsePointId(query.point);
   const { clusterId, revision, atMs } = query;
   const timeline = point?.timeline ?? query.timeline;
-  const ofCluster = listed.filter(({ history }) => clusterId === undefined || history.clusterId === clusterId);
+  const ofCluster = listed.filter(({ timeline }) => clusterId === undefined || timeline.clusterId === clusterId);
   if (ofCluster.length === 0 && listed.length > 0) {
     throw new BackupError('unreachable', `${target.url} has backups, but none of cluster ${clusterId}`);
   }
-  const catalogs = ofCluster.filter(({ history }) => timeline === undefined || shortIdOf(history) === timeline);
+  const catalogs = ofCluster.filter((each) => timeline === undefined || shortIdOf(each.timeline) === timeline);
   const writer = catalogs.length === 0 ? timeline : undefined;
   const found = await (async () => {
-    const candidates = writer ? ofCluster.filter(({ history }) => !isFormat1(history)) : catalogs;
+    const candidates = writer ? ofCluster.filter(({ timeline }) => !isFormat1(timeline)) : catalogs;
     if (point !== undefined) return candidates.flatMap((each) => between(each, windowsOf(each), point, point, writer));
     if (revision !== undefined) return catalogs.flatMap((catalog) => atRevision(catalog, revision));
     if (atMs !== undefined) return atTime(catalogs, reading, atMs);
@@ -122,13 +122,13 @@ export async function findPointIn(
   // A writer that has left a timeline has the position at which it did so in both.
   if (second === undefined || writer !== undefined) {
     const namedBy = point ? 'point' : (revision ?? atMs) === undefined ? 'nothing' : 'time or revision';
-    const latest = catalogs.find(({ history }) => history.clusterId === first.clusterId);
+    const latest = catalogs.find(({ timeline }) => timeline.clusterId === first.clusterId);
     const isNewest = first.catalog === latest && !isBefore(first.last, newestKnown(latest).end);
     assert(namedBy !== 'nothing' || isNewest, 'no silent choice: the default is the newest write');
     await requireOneBranch(first, namedBy, reading);
     await requireCertain(first, query, ofCluster, reading);
     const others = namedBy === 'nothing' ? byCluster(ofCluster).filter(hasBase) : [];
-    const ids = others.flatMap(([newest]) => newest?.history.clusterId ?? []);
+    const ids = others.flatMap(([newest]) => newest?.timeline.clusterId ?? []);
     return { ...first, passedOver: ids.filter((id) => id !== first.clusterId) };
   }
   const clusterIds = [...new Set(found.map((each) => each.clusterId))];
@@ -145,7 +145,7 @@ function nameOf({ point, atMs, revision }: PointQuery): string {
 }
 
 async function describe({ catalog, first, plan }: FoundPoint, reading: Reading): Promise<string> {
-  const { history: timeline } = catalog;
+  const { timeline } = catalog;
   const near = timeText(plan.changes.at(-1)?.toMs ?? plan.copy.atMs);
   const id = pointId({ ...first, timeline: shortIdOf(timeline) });
   const host = await hostText(catalog, plan.changes.at(-1) ?? catalog.changes.at(-1), reading);
@@ -155,7 +155,7 @@ async function describe({ catalog, first, plan }: FoundPoint, reading: Reading):
 function atRevision(catalog: Catalog, revision: number): readonly FoundPoint[] {
   const begin = { revision, step: 0 };
   const windows = windowsOf(catalog);
-  if (isFormat1(catalog.history)) return between(catalog, windows, begin, begin);
+  if (isFormat1(catalog.timeline)) return between(catalog, windows, begin, begin);
   return windows
     .filter(({ from, to }) => from.revision <= revision && revision <= to.revision)
     .flatMap(({ from, to }) =>
@@ -167,9 +167,9 @@ async function atTime(catalogs: readonly Catalog[], reading: Reading, atMs: numb
   const [observed, others]: [FoundPoint[], FoundPoint[]] = [[], []];
   for (const catalog of catalogs) {
     const windows = windowsOf(catalog);
-    const points = isFormat1(catalog.history)
+    const points = isFormat1(catalog.timeline)
       ? await format1PointAt(catalog, reading, atMs)
-      : await pointsAt(windows, new SegmentReader(reading, catalog.history), atMs);
+      : await pointsAt(windows, new SegmentReader(reading, catalog.timeline), atMs);
     for (const { position, unobserved } of points) {
       const list = unobserved === undefined ? observed : others;
       const isKnown = list.some((each) => each.catalog === catalog && comparePositions(each.last, position) === 0);
@@ -185,7 +185,7 @@ async function atTime(catalogs: readonly Catalog[], reading: Reading, atMs: numb
     (catalog) =>
       !found.some((each) => each.catalog === catalog) &&
       areOfDifferentClusters(catalog, first.catalog) &&
-      catalog.history.begunMs <= atMs &&
+      catalog.timeline.begunMs <= atMs &&
       atMs <= newestKnown(catalog).atMs + storedWithinMs,
   );
   const ofRivals = rivals.flatMap((catalog) => {
@@ -228,14 +228,12 @@ async function newest(catalogs: readonly Catalog[], reading: Reading): Promise<r
 /** A restore may have changed the cluster's id, and the new cluster may have no base backup yet. */
 function requireNoSuccessor([own]: readonly Catalog[], catalogs: readonly Catalog[]): void {
   if (own === undefined) return;
-  const { clusterId, begunMs } = own.history;
-  const later = catalogs.find(
-    ({ history: timeline }) => timeline.clusterId !== clusterId && timeline.begunMs > begunMs,
-  );
+  const { clusterId, begunMs } = own.timeline;
+  const later = catalogs.find(({ timeline }) => timeline.clusterId !== clusterId && timeline.begunMs > begunMs);
   if (later === undefined || newestKnown(later).atMs <= newestKnown(own).atMs + storedWithinMs) return;
   throw new BackupError(
     'ambiguous',
-    `cluster ${later.history.clusterId} has written last, but has no complete base backup. ` +
+    `cluster ${later.timeline.clusterId} has written last, but has no complete base backup. ` +
       `To restore cluster ${clusterId}, last written ${timeText(newestKnown(own).atMs)}, add --cluster ${clusterId}`,
   );
 }
@@ -243,7 +241,7 @@ function requireNoSuccessor([own]: readonly Catalog[], catalogs: readonly Catalo
 /** Several timelines may have the state that is meant. The last point of one must not be the only advice. */
 async function ambiguousNewest(current: readonly Catalog[], reading: Reading): Promise<BackupError> {
   const choices = current.map(async (catalog) => {
-    const { history: timeline } = catalog;
+    const { timeline } = catalog;
     const window = windowsOf(catalog).at(-1);
     const begun = `timeline begun ${timeText(timeline.begunMs)}`;
     if (window === undefined) return `nothing of ${shortIdOf(timeline)} can be restored (${begun})`;

@@ -62,13 +62,20 @@ export function between(
   writer?: string,
 ): readonly FoundPoint[] {
   const window = windows.find(({ from, to }) => !isBefore(first, from) && !isBefore(to, last));
-  const plan = isFormat1(catalog.history)
+  const plan = isFormat1(catalog.timeline)
     ? planFormat1(catalog, last.revision, last.step)
     : window && planPositions(window, first, last, writer);
   if (plan === undefined) return [];
   const [from, to] = [first, last].map(({ revision, step }) => ({ revision, step })) as [Position, Position];
   const writers = new Set([writerOfBase(plan.copy), ...plan.changes.map((segment) => segment.writer)]);
   const isDoubted = [...writers].some((each) => isSuspect(catalog, each));
-  const found = { revision: last.revision, clusterId: catalog.history.clusterId, catalog, plan, first: from, last: to };
+  const found = {
+    revision: last.revision,
+    clusterId: catalog.timeline.clusterId,
+    catalog,
+    plan,
+    first: from,
+    last: to,
+  };
   return [{ ...found, writer, isSuspect: isDoubted }];
 }

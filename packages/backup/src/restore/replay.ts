@@ -63,7 +63,7 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   }
 
   const state = new StateReplay(writes, base.position, last);
-  const format1 = isFormat1(found.catalog.history) ? new Format1StateReplay() : undefined;
+  const format1 = isFormat1(found.catalog.timeline) ? new Format1StateReplay() : undefined;
   let isOver = false;
   function* applyBlock(block: Uint8Array): Generator<void> {
     for (const entry of readEntries(block)) {

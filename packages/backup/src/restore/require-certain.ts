@@ -63,7 +63,7 @@ export async function requireCertain(
 /** The sentence that offers the ends of the windows around a time or a revision that none of them has, or empty. */
 export function offerAroundGap({ atMs, revision }: PointQuery, catalogs: readonly Catalog[]): string {
   const wanted = revision ?? atMs;
-  if (wanted === undefined || new Set(catalogs.map(({ history }) => history.clusterId)).size > 1) return '';
+  if (wanted === undefined || new Set(catalogs.map(({ timeline }) => timeline.clusterId)).size > 1) return '';
   const ends = catalogs.flatMap((catalog) =>
     windowsOf(catalog).flatMap(({ from, to, copies: [base], atMs: lastMs }) => [
       { catalog, position: from, atMs: base.atMs },
@@ -85,7 +85,7 @@ function offer(before: Neighbour | undefined, after: Neighbour | undefined): str
     const { catalog, position, atMs } = neighbour;
     // Rounded up, so that the time does not stand for an earlier point.
     const time = atMs === undefined ? '' : `, ${timeText(Math.ceil(atMs / 1000) * 1000)}`;
-    const id = pointId({ ...position, timeline: shortIdOf(catalog.history) });
+    const id = pointId({ ...position, timeline: shortIdOf(catalog.timeline) });
     return [`the one ${side} it with --point ${id} (revision ${position.revision}${time})`];
   });
   return texts.length === 0 ? '' : `Choose a recovery point: ${texts.join(', or ')}. `;
@@ -93,7 +93,7 @@ function offer(before: Neighbour | undefined, after: Neighbour | undefined): str
 
 /** The nearest points that need nothing from a suspect member. That changes only at a base backup or a new writer. */
 function soundAround(found: FoundPoint, catalogs: readonly Catalog[]): [Neighbour | undefined, Neighbour | undefined] {
-  const own = catalogs.filter(({ history }) => history.clusterId === found.clusterId).toReversed();
+  const own = catalogs.filter(({ timeline }) => timeline.clusterId === found.clusterId).toReversed();
   const candidates = own.flatMap((catalog) =>
     windowsOf(catalog).flatMap((window) => {
       const handovers = window.changes.filter(({ writer }, at, all) => writer !== all[at + 1]?.writer);
@@ -118,7 +118,7 @@ function soundAround(found: FoundPoint, catalogs: readonly Catalog[]): [Neighbou
  * nothing but gaps, each as short as it promises.
  */
 async function stateGapIn({ catalog, plan }: FoundPoint, reading: Reading, before: Position, after: Position) {
-  const reader = new SegmentReader(reading, catalog.history);
+  const reader = new SegmentReader(reading, catalog.timeline);
   for (const segment of plan.changes.filter(({ kind, end }) => kind === 'gap' && isBefore(after, end))) {
     const { gaps = [] } = (await reader.open(segment)).summary ?? {};
     for (const gap of gaps) {
@@ -135,7 +135,7 @@ async function mayChangeState({ catalog, last }: FoundPoint, { next }: Unobserve
   const [both] = isBefore(last, next) ? between(catalog, windowsOf(catalog), last, next) : [];
   if (both === undefined) return false;
   if ((await stateGapIn(both, reading, next, last)) !== undefined) return true;
-  const reader = new SegmentReader(reading, catalog.history);
+  const reader = new SegmentReader(reading, catalog.timeline);
   for (const segment of both.plan.changes.filter(({ end }) => isBefore(last, end))) {
     for await (const position of stateChangesIn(reader, segment)) {
       if (isBefore(last, position) && !isBefore(next, position)) return true;

@@ -87,7 +87,7 @@ export interface RestoredBackup extends RestoredMember, Doubts {
   /** The highest revision in the target. */
   readonly highestRevision: number;
   /** The newest write that the target knows of this cluster, restorable or not. */
-  readonly newest: { readonly revision: number; readonly atMs: number; readonly history: Timeline };
+  readonly newest: { readonly revision: number; readonly atMs: number; readonly timeline: Timeline };
   /** Whether the timeline may have later changes of users, roles, leases or alarms at its newest revision. */
   readonly hasLaterState?: boolean;
   /** Whether the target may have writes of several clusters with this id, such as a clone. `newest` may be of any. */
@@ -103,7 +103,7 @@ export interface RestoredBackup extends RestoredMember, Doubts {
   readonly keyBytes: number;
   /** The cluster whose backup it was, in hexadecimal. */
   readonly originalClusterId: string;
-  readonly history: Timeline;
+  readonly timeline: Timeline;
 }
 
 /**
@@ -131,7 +131,7 @@ export async function restorePoint(options: RestoreBackupOptions & ReadingOption
       const catalogs = await checked.catch((error) => (needed ? list() : Promise.reject(error)));
       const found = await findPointIn(catalogs, reading, query);
       // Another attempt must not end in another timeline.
-      query = { ...query, timeline: shortIdOf(found.catalog.history) };
+      query = { ...query, timeline: shortIdOf(found.catalog.timeline) };
       return await restoreFound(found, catalogs, reading, options);
     } catch (error) {
       if (error instanceof DamagedObjectError && damaged.size < damagedMax) {
@@ -163,7 +163,7 @@ async function restoreFound(
   const { target, spanMs, sharing, onProgress = () => {} } = options;
   const found = spanMs === undefined ? wanted : await withFollowing(wanted, catalogs, reading, options);
   const { catalog, plan, last } = found;
-  const timeline = catalog.history;
+  const timeline = catalog.timeline;
   const reader = new SegmentReader(reading, timeline);
   // A large base backup takes longer to read than small segments last.
   if (!isFormat1(timeline)) await reader.holdUnmerged(plan.changes);
@@ -221,7 +221,7 @@ async function restoreFound(
     isRevisionAmbiguous: restored.members.length > 1 && (await isRevisionAmbiguous(wanted, catalogs, reading, options)),
     raise: raise ?? restored.revisions.to - restored.revisions.from,
     highestRevision,
-    history: timeline,
+    timeline,
     revision: wanted.revision,
     point: pointId({ revision: position.revision, step: position.step, timeline: shortId }),
     atMs: timeOf(position, found, summary),
@@ -229,7 +229,7 @@ async function restoreFound(
       point: pointId({ ...state, timeline: shortId }),
       atMs: summary !== undefined && isBefore(summary.start, state) ? timeOf(state, found, summary) : undefined,
     })),
-    newest: newestWrite(catalogs.find((each) => each.history.clusterId === timeline.clusterId) ?? catalog),
+    newest: newestWrite(catalogs.find((each) => each.timeline.clusterId === timeline.clusterId) ?? catalog),
     originalClusterId: timeline.clusterId,
     passedOver: wanted.passedOver ?? [],
   };
@@ -250,7 +250,7 @@ function raiseOf(options: RestoreBackupOptions, revision: number, highestRevisio
 
 /** When a position was first seen. */
 function timeOf(position: Position, { plan, catalog }: FoundPoint, summary: Summary | undefined): number {
-  if (isFormat1(catalog.history) && position.step > 0) return position.step;
+  if (isFormat1(catalog.timeline) && position.step > 0) return position.step;
   const mark = summary?.marks.find((each) => !isBefore(each, position));
   return mark?.fromMs ?? plan.changes.at(-1)?.toMs ?? plan.copy.atMs;
 }
@@ -258,11 +258,11 @@ function timeOf(position: Position, { plan, catalog }: FoundPoint, summary: Summ
 function newestWrite(catalog: Catalog): RestoredBackup['newest'] {
   const { end, atMs } = newestKnown(catalog);
   const segment = catalog.changes.find(({ after, to }) => after < to && to === end.revision);
-  return { revision: end.revision, atMs: segment?.toMs ?? atMs, history: catalog.history };
+  return { revision: end.revision, atMs: segment?.toMs ?? atMs, timeline: catalog.timeline };
 }
 
 async function hasRivals(found: FoundPoint, catalogs: readonly Catalog[], reading: Reading): Promise<boolean> {
-  const own = catalogs.filter(({ history }) => history.clusterId === found.clusterId);
+  const own = catalogs.filter(({ timeline }) => timeline.clusterId === found.clusterId);
   // The restore is complete, so a failed read must not end it. But that read rules out no rival either.
   return found.writer !== undefined || (await rivalTimelines(own, reading).catch(() => own)).length > 0;
 }
@@ -280,7 +280,7 @@ async function isRevisionAmbiguous(
 
 /** Steps also pass without any change, so only the segments tell. */
 async function hasLaterState({ catalog, last }: FoundPoint, reader: SegmentReader): Promise<boolean> {
-  if (isFormat1(catalog.history) || newestKnown(catalog).end.revision > last.revision) return false;
+  if (isFormat1(catalog.timeline) || newestKnown(catalog).end.revision > last.revision) return false;
   try {
     for (const segment of catalog.changes.filter(({ start, end }) => isBefore(laterOf(start, last), end))) {
       for await (const position of stateChangesIn(reader, segment)) if (isBefore(last, position)) return true;
@@ -322,7 +322,7 @@ function withFollowing(
   const untilMs = (atMs ?? plan.changes.at(-1)?.toMs ?? plan.copy.atMs) + spanMs;
   const window = windowsOf(catalog).find(({ copies }) => copies.includes(plan.copy));
   const end = window?.changes.findLast(({ fromMs }) => fromMs <= untilMs)?.end;
-  const timeline = found.writer ?? shortIdOf(catalog.history);
+  const timeline = found.writer ?? shortIdOf(catalog.timeline);
   if (end === undefined || end.revision <= revision) return Promise.resolve(found);
   const fromSameBase = catalogs.map((each) => (each === catalog ? { ...catalog, copies: [plan.copy] } : each));
   return findPointIn(fromSameBase, reading, { point: pointId({ ...end, timeline }), allowsSuspect });

@@ -33,7 +33,7 @@ it('the gauge counts beside a rival, through a restart, until the cluster is mad
   const writer = empty.start();
   await clock.advance(3000);
   expect(writer.status.missingMs).toBeGreaterThan(minute);
-  for (const { history } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, history, 1);
+  for (const { timeline } of (await readCatalogs(target)).slice(0, 1)) await requestDefault(target, timeline, 1);
   await clock.advance(minute);
   expect(writer.status).toMatchObject({ missingMs: 0, rivalTimelines: 0, restarts: 0 });
   expect(await readCatalogs(target)).toHaveLength(3);
@@ -157,7 +157,7 @@ async function cloned() {
 }
 
 async function noteInNewest({ target }: LoggedCluster, what: 'default' | 'suspect'): Promise<void> {
-  for (const { history: timeline } of (await readCatalogs(target)).slice(0, 1)) {
+  for (const { timeline } of (await readCatalogs(target)).slice(0, 1)) {
     if (what === 'default') await requestDefault(target, timeline, 1);
     else await target.put(suspectNoteName(timeline, 'abc'), new Uint8Array(0));
   }
@@ -205,8 +205,8 @@ describe('a cluster that was made the default', () => {
     former.stop();
     const writer = original.start();
     await clock.advance(5000);
-    for (const { history } of (await readCatalogs(original.target)).slice(1)) {
-      await requestDefault(original.target, history, 1);
+    for (const { timeline } of (await readCatalogs(original.target)).slice(1)) {
+      await requestDefault(original.target, timeline, 1);
     }
     await clock.advance(20_000);
     writer.stop();
@@ -227,7 +227,7 @@ describe('a cluster that was made the default', () => {
     original.start();
     await clock.advance(5000);
     target.onPut = (name) => (name.includes('/bases/') ? new Error('no space left on device') : 0);
-    for (const { history } of (await readCatalogs(target)).slice(1)) await requestDefault(target, history, 1);
+    for (const { timeline } of (await readCatalogs(target)).slice(1)) await requestDefault(target, timeline, 1);
     await clock.advance(20_000);
     expect(await readCatalogs(target)).toHaveLength(3);
     expect((await refusalOf(original)).contents).toEqual([empty.content, original.content]);

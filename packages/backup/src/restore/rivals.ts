@@ -28,7 +28,7 @@ export async function hostOf(
   segment: Segment | undefined,
   reading: Reading,
 ): Promise<string | undefined> {
-  const reader = new SegmentReader(reading, catalog.history);
+  const reader = new SegmentReader(reading, catalog.timeline);
   return segment && (await reader.open(segment).catch(() => undefined))?.summary?.host;
 }
 
@@ -49,7 +49,7 @@ export async function requireOneBranch(
 ): Promise<void> {
   const { catalog, plan, first, last, writer } = found;
   const window = windowsOf(catalog).find(({ copies }) => copies.includes(plan.copy));
-  if (window === undefined || isFormat1(catalog.history)) return;
+  if (window === undefined || isFormat1(catalog.timeline)) return;
   const branches = writer ? { branch: branchOf(window, writer), strays: [] } : branchesOf(window, plan.copy, last);
   const read = await readOtherBranches(catalog, branches, reading);
   // Damage in a segment that it does not need must not keep a point from being restored.
@@ -61,13 +61,13 @@ export async function requireOneBranch(
   );
   throw new BackupError(
     'ambiguous',
-    `several clusters, such as a clone and its original, have written to timeline ${shortIdOf(catalog.history)}, or a segment that would rule that out is damaged; choose one with --point: ${(await Promise.all(choices)).flat().join('; ')}`,
+    `several clusters, such as a clone and its original, have written to timeline ${shortIdOf(catalog.timeline)}, or a segment that would rule that out is damaged; choose one with --point: ${(await Promise.all(choices)).flat().join('; ')}`,
   );
 }
 
 /** Rejects if the writer of the base backup has stored other changes before it than the branch has. */
 async function requireOwnBase(
-  { catalog: { history, changes }, plan: { copy: base } }: FoundPoint,
+  { catalog: { timeline, changes }, plan: { copy: base } }: FoundPoint,
   branch: readonly Segment[],
   reading: Reading,
 ): Promise<void> {
@@ -76,7 +76,7 @@ async function requireOwnBase(
   const segment = changes.findLast(
     (each) => each.writer === writer && isBefore(each.start, position) && isBefore(each.start, each.end),
   );
-  const differing = segment && haveOtherChanges(history, segment, branch, position, reading);
+  const differing = segment && haveOtherChanges(timeline, segment, branch, position, reading);
   if (!(await differing?.catch(ignoreUnreadable))) return;
   const what = 'is of another cluster than the segments after it: two clusters wrote to the timeline';
   throw new BackupError('damaged', `${parts[0]} ${what}`);
@@ -86,7 +86,7 @@ async function requireOwnBase(
 export function newestChoiceIn(catalog: Catalog, window: Window): string {
   const { branch, strays } = newestBranchesOf(catalog);
   const tip = strays.length > 0 ? branch.at(-1) : undefined;
-  return pointId({ ...window.to, timeline: tip?.writer ?? shortIdOf(catalog.history) });
+  return pointId({ ...window.to, timeline: tip?.writer ?? shortIdOf(catalog.timeline) });
 }
 
 /** The last points of a timeline's other branches, for a list of choices. */

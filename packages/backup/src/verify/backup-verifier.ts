@@ -133,7 +133,7 @@ export class BackupVerifier {
       // Another member may have made it meanwhile.
       if (this.#ageMs < everyMs) return;
       this.#isChecking = true;
-      const { revision, atMs } = await restoreAndCompare(this.#options, own.history, isStopped);
+      const { revision, atMs } = await restoreAndCompare(this.#options, own.timeline, isStopped);
       this.#verifiedAtMs = clock.monotonicMs();
       this.#status = { ...this.#status, verifiedMs: atMs, verifiedRevision: revision, problem: undefined };
       const fields = { 'backup-to': target.url, revision, 'took-ms': Math.round(clock.monotonicMs() - startedMs) };

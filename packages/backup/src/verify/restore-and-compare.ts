@@ -13,7 +13,7 @@ import { isBefore, type Position, pointId } from '../catalog/position.ts';
 import { windowsOf } from '../catalog/spans.ts';
 import { zstd } from '../object/compression.ts';
 import { EntryBlocks, entryKind, readEntries } from '../object/entry.ts';
-import type { PastMomentsOptions } from '../restore/past-moments.ts';
+import type { PastPointsOptions } from '../restore/past-points.ts';
 import { restorePoint } from '../restore/restore-backup.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import { addWholeState, sliceEntries } from '../source/state-journal.ts';
@@ -32,7 +32,7 @@ const bucketTitles: Readonly<Record<string, string>> = {
   lease: 'leases',
 };
 
-export interface BackupVerifierOptions extends Omit<PastMomentsOptions, 'sharing'> {
+export interface BackupVerifierOptions extends Omit<PastPointsOptions, 'sharing'> {
   readonly store: Store;
   /** The store as it is backed up. With it, users, roles and leases are compared too, and backups that lag fail. */
   readonly source?: BackupSource;
@@ -96,7 +96,7 @@ export async function restoreAndCompare(
     const catalog = await catalogOf(options, timeline);
     const format = { key: options.key, compression: options.compression ?? zstd };
     if (catalog !== undefined) await verifyOneBranch(catalog, { target, format }, atMs);
-    await storeCheck(target, catalog ?? { history: timeline, checks: [] }, revision, atMs);
+    await storeCheck(target, catalog ?? { timeline, checks: [] }, revision, atMs);
     return { revision, atMs };
   } catch (error) {
     const isWrong = error instanceof BackupError && (error.code === 'different' || error.code === 'damaged');
@@ -125,7 +125,7 @@ async function catalogOf(
   { target, clusterId, clock }: BackupVerifierOptions,
   { id }: Timeline,
 ): Promise<Catalog | undefined> {
-  return (await readOutlines(target, clusterId, clock)).find(({ history }) => history.id === id);
+  return (await readOutlines(target, clusterId, clock)).find(({ timeline }) => timeline.id === id);
 }
 
 async function untilStored(options: BackupVerifierOptions, timeline: Timeline, position: Position): Promise<void> {

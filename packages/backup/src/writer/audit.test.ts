@@ -13,7 +13,7 @@ const base = (revision: number, writer: string) =>
 function coverageWith(first: string, ...bases: BaseBackup[]) {
   const changes = [{ start: at(1), end: at(9), writer: first, kind: 'exact' } as Segment];
   const catalog: Catalog = {
-    history: timeline,
+    timeline,
     copies: bases,
     changes,
     checks: [],

@@ -148,16 +148,16 @@ export class Audit {
       const { isComplete, restorable, damagedRunMs } = coverage;
       if (!isComplete) this.coverage = { ...this.coverage, isComplete, restorable, damagedRunMs };
       const overlaps = await overlapsWithItself(this.#context, catalogs, this.shipping, this.#left);
-      for (const each of catalogs) this.#learn(each.history, newestKnown(each).runMs);
+      for (const each of catalogs) this.#learn(each.timeline, newestKnown(each).runMs);
       // A running clone stores a segment every few seconds. It is a rival already, so these must cause no listings.
-      for (const each of currentTimelines(catalogs)) this.#learn(each.history, Number.POSITIVE_INFINITY);
-      const others = catalogs.filter((each) => each !== own && !isFormat1(each.history));
-      const dormant = others.filter((each) => Number.isFinite(this.#knownRunMs.get(each.history.id)));
-      this.#dormant = dormant.slice(0, timelinesMax).map((each) => [each.history, each.changes.at(-1)?.after ?? 0]);
+      for (const each of currentTimelines(catalogs)) this.#learn(each.timeline, Number.POSITIVE_INFINITY);
+      const others = catalogs.filter((each) => each !== own && !isFormat1(each.timeline));
+      const dormant = others.filter((each) => Number.isFinite(this.#knownRunMs.get(each.timeline.id)));
+      this.#dormant = dormant.slice(0, timelinesMax).map((each) => [each.timeline, each.changes.at(-1)?.after ?? 0]);
       this.coverage = branches ? { ...coverage, isInDoubt: true } : coverage;
       this.#notesAtMs = clock.monotonicMs() + notesEveryMs;
       this.#listAtMs = clock.monotonicMs() + listPauseMsOf(catalogs);
-      [this.#newestTimeline, this.#segmentCount] = [catalogs[0]?.history, segmentCountOf(catalogs)];
+      [this.#newestTimeline, this.#segmentCount] = [catalogs[0]?.timeline, segmentCountOf(catalogs)];
       // Somebody empties the target. Shipping reports that with its next segment, so it is not called damage here.
       const hasBroken = this.#wasWhole && !isWhole(coverage) && catalogs.length > 0;
       this.#wasWhole = isWhole(coverage);
@@ -236,7 +236,7 @@ export function coverageOf(
   catalogs: readonly Catalog[],
   shipped: Pick<Shipping, 'timeline' | 'position' | 'shippedBytes' | 'writer'>,
 ): Coverage {
-  const own = catalogs.find(({ history }) => history.id === shipped.timeline.id);
+  const own = catalogs.find(({ timeline }) => timeline.id === shipped.timeline.id);
   const { notes = [], damaged = [] } = own ?? {};
   const last = own && windowsOf(own).at(-1);
   const base = last?.copies.at(-1);

@@ -22,7 +22,7 @@ import type { Shipping } from './shipping.ts';
 import { OutvotedError, Suspects } from './suspects.ts';
 import { type AskOthers, type TargetReport, TargetSharing } from './target-sharing.ts';
 import { TimeMarks } from './time-marks.ts';
-import type { WriterContext } from './writer-context.ts';
+import type { BackupCondition, WriterContext } from './writer-context.ts';
 import { type MemoryOptions, WriterMemory } from './writer-memory.ts';
 import { nextState, type RestartReason, restartReasons, type WriterEvent, type WriterState } from './writer-state.ts';
 
@@ -48,6 +48,8 @@ export interface BackupWriterOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  /** Says what to do about a problem, for the log. */
+  readonly adviceOf?: (condition: BackupCondition) => string;
   /** Whether this member is the one that writes. Of a cluster's members, it is the leader. */
   readonly isResponsible: () => boolean;
   /** How far back the cluster can be restored, in milliseconds. Default: 30 days. */
@@ -107,12 +109,14 @@ export class BackupWriter {
     const digits = Buffer.from(random.bytes(4)).toString('hex');
     const tag = source.memberId === undefined ? digits.slice(0, tagDigits) : memberTagOf(source.memberId);
     this.#options = options;
-    const { host, isResponsible } = options;
+    const { host, isResponsible, adviceOf } = options;
+    const adviceFor = (condition: BackupCondition) => (adviceOf ? { 'what-to-do': adviceOf(condition) } : {});
     const writer = `${tag}${digits.slice(tagDigits)}`;
     const remembered = new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger, host);
     const own = { tag, host, writer, begunBases: new Set<string>(), memory: remembered, marks: new TimeMarks(clock) };
-    this.#context = { source, target, clock, logger, isResponsible, format: { compression, random, key }, ...own };
-    this.#context.memory.startAt(Math.max(source.step ?? 0, source.syncedStep ?? 0));
+    const format = { compression, random, key };
+    this.#context = { source, target, clock, logger, adviceFor, isResponsible, format, ...own };
+    remembered.startAt(Math.max(source.step ?? 0, source.syncedStep ?? 0));
     this.#known = memory && new KnownTarget(memory, this.#context);
     this.#saved = new SavedPoint(this.#context);
     this.#suspects = new Suspects(this.#context);
@@ -121,7 +125,7 @@ export class BackupWriter {
     this.#limits = { keepMs, sizeBytesMax };
     this.#bases = new BaseBackups(this.#context, { everyMs, ...this.#limits });
     const job = (name: string, pauseMsMin: number, pauseMsMax: number) =>
-      new Job({ name, pauseMsMin, pauseMsMax, clock, logger, targetUrl: target.url });
+      new Job({ name, pauseMsMin, pauseMsMax, clock, logger, adviceFor, targetUrl: target.url });
     this.#jobs = {
       ship: job('shipping changes', 2000, minuteMs),
       base: job('base backup', 4000, 5 * minuteMs),
@@ -342,7 +346,7 @@ export class BackupWriter {
     if (reason !== undefined) this.#reportRestart(reason);
     // Only the audit records them, because it tells them from a former leader's timeline.
     this.#rivals.onListed(catalogs, shipping);
-    const own = catalogs.find(({ history }) => history.id === shipping.timeline.id);
+    const own = catalogs.find(({ timeline }) => timeline.id === shipping.timeline.id);
     // Only the audit reads the segments beside the branch.
     const unread = own && newestBranchesOf(own).strays.length > 0 ? { isListed: false, isInDoubt: true } : {};
     return this.#use(shipping, { ...coverageOf(catalogs, shipping), ...unread });
@@ -355,8 +359,8 @@ export class BackupWriter {
     const audit: Audit = new Audit(this.#context, shipping, coverage, left, (catalogs, finding, isPending) => {
       if (audit !== this.#audit) return;
       if (finding === 'damaged') this.#reportRestart(finding);
-      else if (finding !== undefined) this.#restart(audit, finding, catalogs[0]?.history);
-      const others = catalogs.filter(({ history }) => history.id !== shipping.timeline.id);
+      else if (finding !== undefined) this.#restart(audit, finding, catalogs[0]?.timeline);
+      const others = catalogs.filter(({ timeline }) => timeline.id !== shipping.timeline.id);
       this.#endedBytes = endedBytesOf(others, clock.wallMs());
       if (audit.isCovered) memory.update({ timelineId: shipping.timeline.id });
       if (audit !== this.#audit) return;
@@ -371,9 +375,9 @@ export class BackupWriter {
 
   /** That an earlier timeline was written beside this one shows only until the first objects of this one expire. */
   #recordRivals(catalogs: readonly Catalog[], shipping: Shipping, rivals: readonly Catalog[]): void {
-    const at = catalogs.findIndex(({ history, copies }) => history.id === shipping.timeline.id && copies.length > 0);
+    const at = catalogs.findIndex(({ timeline, copies }) => timeline.id === shipping.timeline.id && copies.length > 0);
     if (at >= 0)
-      shipping.addRivals(rivals.filter((each) => catalogs.indexOf(each) > at).map(({ history }) => history.id));
+      shipping.addRivals(rivals.filter((each) => catalogs.indexOf(each) > at).map(({ timeline }) => timeline.id));
   }
 
   #reportRestart(reason: keyof typeof restartReasons, savedRevision?: number): void {

@@ -63,7 +63,7 @@ export async function beginShipping(
 ): Promise<Begun> {
   const { source, target, format, clock } = context;
   const runMs = newestRunMs(catalogs);
-  const later = catalogs.filter(({ history }) => isLater(history, left));
+  const later = catalogs.filter(({ timeline }) => isLater(timeline, left));
   const end = await findOwnTimeline(later, context, continues);
   const hasSuspects = end !== undefined && isSuspect(end.catalog);
   if (end?.summary !== undefined && !hasSuspects) {
@@ -71,11 +71,11 @@ export async function beginShipping(
     return { shipping: shippingAfter(context, end, runMs) };
   }
   const [newest] = catalogs;
-  const number = (newest === undefined ? 0 : numberOf(newest.history)) + 1;
+  const number = (newest === undefined ? 0 : numberOf(newest.timeline)) + 1;
   const random = Buffer.from(format.random.bytes(4)).toString('hex');
   const timeline = newTimeline(source.clusterId, number, clock.wallMs(), random);
   // The operator has not seen a timeline that was begun since.
-  const asked = left?.timeline.id === newest?.history.id ? left?.asked : undefined;
+  const asked = left?.timeline.id === newest?.timeline.id ? left?.asked : undefined;
   if (asked) await target.put(chosenNoteName(asked, timeline), new Uint8Array(0));
   const lineage: Lineage = asked
     ? { rivals: [], chosen: timeline.id }
@@ -108,7 +108,7 @@ export async function shippingFromHead(
     // The source may be a clone with a timeline of its own, unless it remembers this one.
     if (end.summary?.chosen !== undefined && context.memory.value.timelineId !== timeline.id) return undefined;
     const notes = (await context.target.list(notesPrefix(timeline))).map(({ name }) => name);
-    if (isSuspect({ history: timeline, notes })) return undefined;
+    if (isSuspect({ timeline, notes })) return undefined;
     return { shipping: shippingAfter(context, end, runMs), isCovered: isCovered && notes.length === 0 };
   }
   return undefined;
@@ -172,12 +172,12 @@ export async function overlapsWithItself(
 ): Promise<boolean | undefined> {
   const { timeline, tail, hasStored } = shipping;
   const settled = (left?.overlaps ?? overlapsMax) < overlapsMax ? undefined : left;
-  const others = currentTimelines(catalogs).filter((each) => each.history.id !== timeline.id);
-  if (!hasStored || !others.some((each) => isLater(each.history, settled))) return false;
+  const others = currentTimelines(catalogs).filter((each) => each.timeline.id !== timeline.id);
+  if (!hasStored || !others.some((each) => isLater(each.timeline, settled))) return false;
   for (const catalog of others) {
     const end = await readEnd(catalog, context).catch(ignoreUnreadable);
     if (end === undefined || end.summary?.rivals?.some((id) => !tail.rivals?.includes(id))) return false;
-    if (isBlank(end) && !tail.rivals?.includes(catalog.history.id)) {
+    if (isBlank(end) && !tail.rivals?.includes(catalog.timeline.id)) {
       // Two clusters without keys would pass over each other in turn.
       if (tail.end.revision === 1) return undefined;
       continue;
@@ -208,7 +208,7 @@ async function lineageOf(
   mayWait: boolean,
 ): Promise<Lineage> {
   const restorable = catalogs.filter((each) => each.copies.length > 0 || each === own?.catalog);
-  const forkedId = catalogs.find(({ history }) => left?.isForked && history.id === left.timeline.id)?.history.id;
+  const forkedId = catalogs.find(({ timeline }) => left?.isForked && timeline.id === left.timeline.id)?.timeline.id;
   if (forkedId === undefined && (await isNewlyRestored(context, restorable))) {
     const before = (restorable[0] && (await readAnyEnd(context, restorable[0])))?.summary?.restoredFrom;
     return { rivals: [], restoredFrom: { ...before, ...(await context.memory.restoredFrom(context.clock.wallMs())) } };
@@ -237,7 +237,7 @@ async function isNewlyRestored(context: WriterContext, restorable: readonly Cata
   if (origin === undefined) return false;
   for (const [index, catalog] of restorable.slice(0, timelinesMax).entries()) {
     const end = await readAnyEnd(context, catalog);
-    if (end ? end.summary?.stamp?.origin === origin : index === 0 && !isFormat1(catalog.history)) return false;
+    if (end ? end.summary?.stamp?.origin === origin : index === 0 && !isFormat1(catalog.timeline)) return false;
   }
   return true;
 }
@@ -261,14 +261,14 @@ async function evidenceOn(
   const { stamp, rivals = [], chosen, milestones } = end?.summary ?? {};
   const isBehind = () => source.revision < newestKnown(catalog).end.revision;
   const relation = end ? await relationTo(context, end) : isBehind() ? 'foreign' : 'unknown';
-  const [isUnreadable, isPolled] = [end === undefined && !isFormat1(catalog.history), end?.segment.kind === 'polled'];
-  const isRemembered = memory.value.timelineId === catalog.history.id;
+  const [isUnreadable, isPolled] = [end === undefined && !isFormat1(catalog.timeline), end?.segment.kind === 'polled'];
+  const isRemembered = memory.value.timelineId === catalog.timeline.id;
   const canRemember = isUnreadable || (stamp !== undefined && memory.isDurable);
   const isUnproven = relation === 'unknown' || (relation === 'own' && !(stamp && source.hasApplied?.(stamp)));
   await rememberMilestones(context);
   const early = await compareMilestones(context, milestones);
   // A polling writer has no data that could be cloned, and format 1 has only the wall clock to show an overlap.
-  const isSideBySide = overlaps && !isFormat1(catalog.history) && !isPolled;
+  const isSideBySide = overlaps && !isFormat1(catalog.timeline) && !isPolled;
   const hasMoved = memory.hasMoved && source.step !== undefined;
   // A staging copy of an idle cluster remembers its last entry too. Data that merely moves continues its timeline at
   // once, unless the target is down. So after a move, the entry counts only if changes have been waiting.

@@ -1,7 +1,7 @@
-import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { Clock, Logger } from '@quorate/ports';
 import { exponentialBackoffMs } from '@quorate/ports';
 import { BackupError } from '../backup-error.ts';
+import type { WriterContext } from './writer-context.ts';
 
 export interface JobOptions {
   /** What it does, for the log. */
@@ -11,6 +11,7 @@ export interface JobOptions {
   readonly pauseMsMax: number;
   readonly clock: Pick<Clock, 'monotonicMs'>;
   readonly logger: Pick<Logger, 'info' | 'warn'>;
+  readonly adviceFor: WriterContext['adviceFor'];
   readonly targetUrl: string;
 }
 
@@ -59,7 +60,7 @@ export class Job {
   }
 
   async #attempt(work: () => Promise<void>): Promise<void> {
-    const { name, clock, logger, targetUrl, pauseMsMin, pauseMsMax } = this.#options;
+    const { name, clock, logger, adviceFor, targetUrl, pauseMsMin, pauseMsMax } = this.#options;
     const fields = { 'backup-to': targetUrl, job: name };
     try {
       await work();
@@ -69,8 +70,7 @@ export class Job {
       if (this.#isStopped) return;
       this.failures++;
       const problem = error instanceof Error ? error.message : String(error);
-      const advice =
-        error instanceof BackupError && error.code === 'key' ? { 'what-to-do': adviceOf('backup-failing/key') } : {};
+      const advice = error instanceof BackupError && error.code === 'key' ? adviceFor('backup-failing/key') : {};
       if (problem !== this.problem) logger.warn('a backup failed and will be retried', { ...fields, error, ...advice });
       this.problem = problem;
       this.consecutiveFailures++;

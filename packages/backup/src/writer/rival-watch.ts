@@ -1,4 +1,3 @@
-import { adviceOf } from '@quorate/diagnosis/conditions';
 import { isSucceeded, rivalsOf } from '../ancestry/rivals.ts';
 import { byCluster, type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { shortIdOf } from '../catalog/names.ts';
@@ -44,13 +43,13 @@ export class RivalWatch {
 
   /** Returns the rivals among the timelines of the cluster's id. */
   onListed(catalogs: readonly Catalog[], own: Own): readonly Catalog[] {
-    const catalog = catalogs.find(({ history }) => history.id === own.timeline.id);
+    const catalog = catalogs.find(({ timeline }) => timeline.id === own.timeline.id);
     const descent = { ...own.tail, isPolled: this.#context.source.step === undefined };
     const rivals = catalog ? rivalsOf(catalog, catalog.changes.length > 0 ? descent : undefined, catalogs) : [];
     // Without a base backup, the gauge counts anyway.
     if (!catalog?.copies.length) return rivals;
     const problem = 'another cluster with this id may have a timeline in the backup target, so a restore needs --point';
-    this.#report('timelines', rivals.length, own, catalogs[0]?.history.begunMs, problem);
+    this.#report('timelines', rivals.length, own, catalogs[0]?.timeline.begunMs, problem);
     return rivals;
   }
 
@@ -65,11 +64,11 @@ export class RivalWatch {
     this.#survey = running;
     const onListed = (catalogs: readonly Catalog[]): void => {
       if (this.#survey !== running) return;
-      const others = byCluster(catalogs.filter(({ history }) => history.clusterId !== source.clusterId));
+      const others = byCluster(catalogs.filter(({ timeline }) => timeline.clusterId !== source.clusterId));
       // A cluster that runs expires its earlier timelines.
       const gone = others.filter((all) => all.every((each) => endedBytesOf([each], clock.wallMs()) > 0));
-      const isBefore = ({ history, copies }: Catalog) =>
-        copies.length > 0 && own.tail.restoredFrom?.[history.clusterId];
+      const isBefore = ({ timeline, copies }: Catalog) =>
+        copies.length > 0 && own.tail.restoredFrom?.[timeline.clusterId];
       const rivals = others.filter((all) => all.some(isBefore) && !isSucceeded(all, own.tail));
       const soonMs = clock.monotonicMs() + Math.max(endedMsMin, listPauseMsOf(catalogs));
       const lateMs = rivals.length > 0 ? soonMs : gone.length < others.length ? running.soonMs : running.lateMs;
@@ -88,8 +87,8 @@ export class RivalWatch {
     const { clock, logger, target } = this.#context;
     // Each leader counts from the same time, unless the clock that named the timeline was ahead.
     if (this.count === 0) this.#sinceMs = clock.monotonicMs() - Math.max(1, clock.wallMs() - sinceWallMs);
-    const advice = adviceOf({ key: 'backup-rivals/choose', timeline: shortIdOf(own.timeline) });
-    if (count > this.#counts[kind]) logger.warn(problem, { 'backup-to': target.url, 'what-to-do': advice });
+    const advice = this.#context.adviceFor({ key: 'backup-rivals/choose', timeline: shortIdOf(own.timeline) });
+    if (count > this.#counts[kind]) logger.warn(problem, { 'backup-to': target.url, ...advice });
     this.#counts[kind] = count;
   }
 }

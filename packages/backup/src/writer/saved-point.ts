@@ -1,4 +1,3 @@
-import { adviceOf } from '@quorate/diagnosis/conditions';
 import { findOwnTimeline } from '../ancestry/own-timeline.ts';
 import { newestKnown, readOutlines, segmentCountOf } from '../catalog/catalog.ts';
 import { headName, isFormat1 } from '../catalog/names.ts';
@@ -120,11 +119,11 @@ export class SavedPoint {
     // This member may have no proof at hand. A timeline that is ahead of it is certainly another cluster's.
     const plausible = catalogs.slice(0, 1).find((each) => newestKnown(each).end.revision <= source.revision);
     const proven = (await findOwnTimeline(catalogs, this.#context))?.catalog;
-    if (proven !== undefined) memory.update({ timelineId: proven.history.id });
-    const own = proven ?? (plausible && !foreign.has(plausible.history.id) ? plausible : undefined);
+    if (proven !== undefined) memory.update({ timelineId: proven.timeline.id });
+    const own = proven ?? (plausible && !foreign.has(plausible.timeline.id) ? plausible : undefined);
     const to = own && windowsOf(own).at(-1)?.to;
     // Format 1 has no steps.
-    if (own && to) this.#learn(isFormat1(own.history) ? endOfRevision(to.revision) : to);
+    if (own && to) this.#learn(isFormat1(own.timeline) ? endOfRevision(to.revision) : to);
   }
 
   #learn(position: Position): void {
@@ -142,7 +141,7 @@ export class SavedPoint {
     if (isLate && !this.#isLate) {
       logger.warn('the leader has not backed up the last few minutes', {
         'backup-to': target.url,
-        'what-to-do': adviceOf('backup-failing/leader'),
+        ...this.#context.adviceFor('backup-failing/leader'),
       });
     }
     this.#isLate = isLate;

@@ -201,7 +201,7 @@ export class Shipping {
       await this.#merging;
       const { timeline, position, shippedBytes, writer } = this;
       const catalogs = await readOutlines(target, source.clusterId, clock);
-      const own = catalogs.find((each) => each.history.id === timeline.id);
+      const own = catalogs.find((each) => each.timeline.id === timeline.id);
       const branches = await this.#compareWith(own);
       if (isFirst || branches) this.#runOffsetMs += Math.max(0, newestRunMs(catalogs) - this.runMs);
       return { catalogs, own, branches, shipped: { timeline, position, shippedBytes, writer } };

@@ -53,12 +53,12 @@ export class Suspects {
     for (const catalog of catalogs) {
       const writers = [...writersOf(catalog)];
       for (const tag of tags.filter((each) => writers.some((writer) => writer.startsWith(each)))) {
-        const name = suspectNoteName(catalog.history, tag);
+        const name = suspectNoteName(catalog.timeline, tag);
         if (catalog.notes.includes(name)) continue;
         await target.put(name, new Uint8Array(0));
         logger.warn('a member whose data differs has written backups, which are marked as suspect', {
           'backup-to': target.url,
-          timeline: shortIdOf(catalog.history),
+          timeline: shortIdOf(catalog.timeline),
         });
       }
     }

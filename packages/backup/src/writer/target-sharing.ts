@@ -1,4 +1,3 @@
-import { adviceOf } from '@quorate/diagnosis/conditions';
 import { unsharedWith } from '../catalog/catalog.ts';
 import { headName, probePrefix, unsharedNoteName } from '../catalog/names.ts';
 import type { WriterContext } from './writer-context.ts';
@@ -89,7 +88,7 @@ export class TargetSharing {
     if (!(await target.has(headName(timeline)))) return this.#set([]);
     const reports = responding.length === 0 ? others : await this.#probe(askOthers);
     const notes = (await target.list(unsharedNoteName(timeline))).map(({ name }) => name);
-    const unshared = new Set(unsharedWith({ history: timeline, notes }));
+    const unshared = new Set(unsharedWith({ timeline, notes }));
     for (const [memberId, report] of reports) {
       if (report?.hasProbe !== false || unshared.has(memberId)) continue;
       await target.put(unsharedNoteName(timeline, memberId), new Uint8Array(0));
@@ -124,7 +123,7 @@ export class TargetSharing {
       logger.warn('other members do not see the backup target of this one, so a restore needs --point', {
         'backup-to': target.url,
         members: unshared.join(),
-        'what-to-do': adviceOf('backup-failing/unshared'),
+        ...this.#context.adviceFor('backup-failing/unshared'),
       });
     }
     this.unshared = unshared;

@@ -11,7 +11,8 @@ import {
   zstd,
 } from '@quorate/backup';
 import { backedUpRevision, lastCheck } from '@quorate/backup/catalog';
-import { BackupVerifier, PastMoments, type VerifierStatus } from '@quorate/backup/recover';
+import { BackupVerifier, PastPoints, type VerifierStatus } from '@quorate/backup/recover';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import type { Logger } from '@quorate/ports';
 import { AlarmType, BackupStatusResponse } from '@quorate/protocol';
 import { hex16 } from '@quorate/protocol/conventions';
@@ -67,7 +68,7 @@ export interface MemberBackupsOptions extends Pick<MemberOptions, 'clock' | 'ran
  * from time to time, and every member can read them.
  */
 export class MemberBackups {
-  readonly moments: PastMoments;
+  readonly points: PastPoints;
   readonly #options: MemberBackupsOptions;
   readonly #writer: BackupWriter;
   readonly #verifier: BackupVerifier;
@@ -99,6 +100,7 @@ export class MemberBackups {
       keepMs,
       sizeBytesMax,
       random,
+      adviceOf,
       logger: log.named('backup/backup-writer.ts'),
       source,
       // Unless its keys differ from the others', a damaged member still has the right changes, or fails to read them.
@@ -121,7 +123,7 @@ export class MemberBackups {
       logger: log.named('backup/backup-verifier.ts'),
       isResponsible: () => !damage.found && verifies(member, isReachable),
     });
-    this.moments = new PastMoments({ ...restoring, sharing: store.sharing, folder: `${dataDir}/restored-moment` });
+    this.points = new PastPoints({ ...restoring, sharing: store.sharing, folder: `${dataDir}/restored-moment` });
     this.#options = options;
     this.#openedMs = clock.monotonicMs();
   }
@@ -220,7 +222,7 @@ export class MemberBackups {
   stop(): void {
     this.#writer.stop();
     this.#verifier.stop();
-    void this.moments.stop();
+    void this.points.stop();
   }
 }
 

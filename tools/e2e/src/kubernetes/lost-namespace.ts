@@ -64,13 +64,13 @@ try {
   const before = await objects();
   const uid = await inShop('get', 'deployment/checkout', '--output=jsonpath={.metadata.uid}');
   await wait(2000);
-  const moment = new Date().toISOString();
+  const time = new Date().toISOString();
   await wait(1000);
   await plane.kubectl('delete', 'namespace', 'shop', '--timeout=180s');
   assert.equal(await plane.kubectl('get', 'pods', '--all-namespaces', '--output=name'), '');
   say(`a namespace with ${podCount} pods was deleted`);
 
-  const chosen = ['--at', moment, '--namespace', 'shop'];
+  const chosen = ['--at', time, '--namespace', 'shop'];
   const changes = await quoratectl('backup', 'diff', ...chosen);
   assert.match(changes, /^deleted \/registry\/deployments\/shop\/checkout$/m);
   const told = await quoratectl('backup', 'recover', ...chosen, '--yes');

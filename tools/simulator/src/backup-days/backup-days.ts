@@ -223,7 +223,7 @@ export class BackupDays {
       throw new Violation('one cluster has no rival', `${rivalTimelines} are reported`);
     }
     await this.#checkNewest(true);
-    const request = await requestDefault(world.target, own.catalog.history, world.nowMs);
+    const request = await requestDefault(world.target, own.catalog.timeline, world.nowMs);
     this.#chosen.add(this.#main.model);
     this.#chosenMs = world.nowMs;
     world.count('defaults chosen');
@@ -329,7 +329,7 @@ export class BackupDays {
     if (own === undefined) return;
     // A clone that writes meanwhile becomes a rival of the chosen timeline.
     if (!world.random.oneIn(3)) clone.kill();
-    const request = await requestDefault(world.target, own.catalog.history, world.nowMs);
+    const request = await requestDefault(world.target, own.catalog.timeline, world.nowMs);
     this.#chosen.add(model);
     await this.#pass(minuteMs, 10_000);
     await world.target.remove([request]);
@@ -337,7 +337,7 @@ export class BackupDays {
     if (chosen === undefined || chosen.timeline === own.timeline) return;
     world.count('defaults chosen beside a clone');
     // While it has other rivals, a restore asks anyway. So the operator mostly removes the timelines that have ended.
-    const kept = [chosen, newestOf(await readPromises(world), clone)].map((each) => each?.catalog.history.id);
+    const kept = [chosen, newestOf(await readPromises(world), clone)].map((each) => each?.catalog.timeline.id);
     if (!world.random.oneIn(4)) world.target.removeTimelinesExcept(kept);
     this.#main.kill();
     clone.heal();

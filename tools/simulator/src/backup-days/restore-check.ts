@@ -1,4 +1,4 @@
-import { BackupError, type Catalog, type Moment, reachableSpans, readCatalogs } from '@quorate/backup';
+import { BackupError, type Catalog, type PointQuery, reachableSpans, readCatalogs } from '@quorate/backup';
 import {
   branchOf,
   isBefore,
@@ -74,7 +74,7 @@ async function listPromises({ target, writers }: World): Promise<readonly Promis
       };
       const tips = [...new Map(others.map((each) => [each.writer, each])).values()];
       const branches = tips.map(({ writer, end }) => promised(modelOf(writer), writer, end));
-      return [promised(model, shortIdOf(catalog.history), window.to), ...branches];
+      return [promised(model, shortIdOf(catalog.timeline), window.to), ...branches];
     }),
   );
 }
@@ -139,13 +139,13 @@ export class RestoreCheck {
     const { revision } = model.at(index);
     const first = Math.max(promised.first, model.indexOf({ revision, step: 0 }));
     const last = Math.min(promised.last, model.indexOf({ revision: revision + 1, step: 0 }) - 1);
-    const moment = this.#random.oneIn(2) ? { revision } : { revision, timeline };
+    const query = this.#random.oneIn(2) ? { revision } : { revision, timeline };
     const having = all.filter(({ window: { from, to }, ...each }) => {
       return (
-        from.revision <= revision && revision <= to.revision && each.timeline === (moment.timeline ?? each.timeline)
+        from.revision <= revision && revision <= to.revision && each.timeline === (query.timeline ?? each.timeline)
       );
     });
-    const found = await this.#restore(moment, having.length > 1);
+    const found = await this.#restore(query, having.length > 1);
     if (found === undefined) return undefined;
     if (found.offeredUpTo !== undefined) {
       const isAround = found.revision < revision && revision < found.offeredUpTo;
@@ -169,7 +169,7 @@ export class RestoreCheck {
     const atMs = isPromised
       ? nearMs
       : Math.round(span.fromMs + ((span.toMs - span.fromMs) * this.#random.below(9)) / 8);
-    const moment = this.#random.oneIn(2) ? { atMs } : { atMs, timeline: promised.timeline };
+    const query = this.#random.oneIn(2) ? { atMs } : { atMs, timeline: promised.timeline };
     const trueTimes = calendar.trueTimesOf(atMs, exactMs);
     // Another cluster may have been running then, even if it has not stored that time.
     const isRival = ({ timeline, catalog }: Promised) =>
@@ -177,7 +177,7 @@ export class RestoreCheck {
       [
         ...reachableSpans(catalog),
         ...catalog.changes.map(({ fromMs, mostMs }) => ({ fromMs, toMs: mostMs })),
-        { fromMs: catalog.history.begunMs, toMs: newestKnown(catalog).atMs + periodMs },
+        { fromMs: catalog.timeline.begunMs, toMs: newestKnown(catalog).atMs + periodMs },
       ].some(({ fromMs, toMs }) => fromMs - exactMs <= atMs && atMs <= toMs + exactMs);
     // A time that nobody saw looks skipped if the clock was later set back to shortly before it.
     const seemsSkipped = trueTimes.some((trueMs) => {
@@ -185,8 +185,8 @@ export class RestoreCheck {
       const isUnseen = calendar.wasCalm(trueMs, trueMs) || promised.model.isInDoubt(at) || trueTimes.length > 1;
       return isUnseen && calendar.hasReturned(trueMs, atMs - dayMs, atMs);
     });
-    const mayBeAmbiguous = trueTimes.length > 1 || (!moment.timeline && all.some(isRival));
-    const found = await this.#restore(moment, mayBeAmbiguous, seemsSkipped);
+    const mayBeAmbiguous = trueTimes.length > 1 || (!query.timeline && all.some(isRival));
+    const found = await this.#restore(query, mayBeAmbiguous, seemsSkipped);
     if (found === undefined) return undefined;
     const { model, offeredUpTo } = found;
     const isRight = (trueMs: number): boolean => {
@@ -204,7 +204,7 @@ export class RestoreCheck {
     // A segment that cannot be read takes its times with it.
     if (trueTimes.some(isRight) || target.flipped.size > 0) return found;
     const wanted = trueTimes.map((trueMs) => `entry ${model.indexAt(trueMs)} at ${trueMs}`).join(' or ');
-    const detail = `${JSON.stringify(moment)} gave ${found.point}, offered up to ${offeredUpTo}, not ${wanted}`;
+    const detail = `${JSON.stringify(query)} gave ${found.point}, offered up to ${offeredUpTo}, not ${wanted}`;
     throw new Violation('a time gives the state of that time', detail);
   }
 
@@ -213,7 +213,7 @@ export class RestoreCheck {
    * cluster is `green`, only what nobody can know yet excuses a refusal.
    */
   async #restore(
-    moment: Moment,
+    query: PointQuery,
     mayBeAmbiguous: boolean,
     mayBeUnreachable = false,
     green?: ClusterModel,
@@ -222,13 +222,13 @@ export class RestoreCheck {
     const { target, format, tainted, unmarked } = world;
     const all = await readPromises(world);
     const candidates = all.filter(
-      ({ timeline }) => (moment.point?.slice(0, 8) ?? moment.timeline ?? timeline) === timeline,
+      ({ timeline }) => (query.point?.slice(0, 8) ?? query.timeline ?? timeline) === timeline,
     );
-    const isTainted = candidates.some(({ catalog }) => tainted.has(catalog.history.id));
+    const isTainted = candidates.some(({ catalog }) => tainted.has(catalog.timeline.id));
     // No listing shows a changed byte, and the segment may be the only one that rules out another cluster.
     const hidesClone = candidates.some(({ catalog }) => catalog.changes.some(({ name }) => target.flipped.has(name)));
-    const namesWriter = candidates.every(({ timeline, catalog }) => timeline !== shortIdOf(catalog.history));
-    const what = JSON.stringify(moment);
+    const namesWriter = candidates.every(({ timeline, catalog }) => timeline !== shortIdOf(catalog.timeline));
+    const what = JSON.stringify(query);
     const bump = this.#random.oneIn(2) ? { bumpRevision } : {};
     let hasReadFlipped = false;
     const onDamage = (error: BackupError, name: string): void => {
@@ -236,17 +236,17 @@ export class RestoreCheck {
       hasReadFlipped = true;
     };
     // Only a head can show that a listing is incomplete.
-    const { history } = all[0]?.catalog ?? {};
-    const head = `${history?.clusterId}.heads/${history?.id}`;
+    const { timeline } = all[0]?.catalog ?? {};
+    const head = `${timeline?.clusterId}.heads/${timeline?.id}`;
     const hasHead = target.isAnnounced(head);
-    const listed = green && history && hasHead ? target.duringMerge(history.id) : target;
+    const listed = green && timeline && hasHead ? target.duringMerge(timeline.id) : target;
     if (listed !== target) world.count('restores during a merge');
     const common = { ...format, ...bump, target: listed, onDamage };
     let offer: Pick<Checked, 'offeredUpTo'> = {};
     // An operator who names a state takes the way on that its refusal names.
-    const asOperator = async (asked: Moment): Promise<RestoredContent> => {
+    const asOperator = async (asked: PointQuery): Promise<RestoredContent> => {
       const content = await restoreContent({ ...common, ...asked }).catch((error) => {
-        if (!(error instanceof BackupError) || Object.keys(moment).length === 0) throw error;
+        if (!(error instanceof BackupError) || Object.keys(query).length === 0) throw error;
         if (error.message.endsWith('--allow-suspect')) return { ...asked, allowsSuspect: true };
         const [, point, revision] = /before it with --point (\S+).* \(revision (\d+)/.exec(error.message) ?? [];
         if (error.code !== 'uncertain' || point === undefined) throw error;
@@ -257,12 +257,12 @@ export class RestoreCheck {
       if (content.isSuspect && !asked.allowsSuspect) throw new Violation('suspect points are refused', what);
       return content;
     };
-    const content = await asOperator(moment).catch((error) => {
+    const content = await asOperator(query).catch((error) => {
       if (!(error instanceof BackupError)) throw error;
       const excuses: Partial<Record<string, boolean>> = {
         ambiguous:
           mayBeAmbiguous ||
-          (!moment.point && hidesClone) ||
+          (!query.point && hidesClone) ||
           (!namesWriter && (isTainted || candidates.some(({ isForked }) => isForked))),
         unreachable: mayBeUnreachable,
         damaged: hasReadFlipped || isTainted || candidates.some(({ isMixed }) => isMixed),
@@ -284,8 +284,8 @@ export class RestoreCheck {
     const position = { revision, step };
     const own = all.filter(({ timeline }) => timeline === content.point.slice(0, 8));
     const { model } = own.find(({ window }) => !isBefore(window.to, position)) ?? (own.at(-1) as Promised);
-    const isUnmarked = [...unmarked].some((name) => name.includes(content.history.id));
-    const isSound = !isUnmarked && !((content.isSuspect || content.isUnconfirmed) && tainted.has(content.history.id));
+    const isUnmarked = [...unmarked].some((name) => name.includes(content.timeline.id));
+    const isSound = !isUnmarked && !((content.isSuspect || content.isUnconfirmed) && tainted.has(content.timeline.id));
     const found = { ...content, ...offer, model, isSound, index: model.indexOf(position) };
     this.#compare(found, found.index, what);
     this.#checkRaise(found);

@@ -33,7 +33,7 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
           backups,
           history,
           position.step,
-          pointId({ ...position, timeline: shortIdOf(catalog.history) }),
+          pointId({ ...position, timeline: shortIdOf(catalog.timeline) }),
         );
       }
     }
@@ -49,7 +49,7 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
     if (!mustChoose || latest === undefined) throw error;
     // The last window may begin at a later entry, which has no request.
     const step = Math.max(lastStep, windowsOf(latest).at(-1)?.from.step ?? 0);
-    const point = pointId({ revision: newest, step, timeline: shortIdOf(latest.history) });
+    const point = pointId({ revision: newest, step, timeline: shortIdOf(latest.timeline) });
     return checkPoint(backups, history, lastStep, point);
   });
 }
@@ -67,7 +67,7 @@ async function checkTakeovers(backups: Backups, history: AgreedHistory, catalog:
     // A segment that was split ends at step 0: after the entry that made its last revision, which may revoke a lease.
     const split =
       end.step === 0 ? [...backups.states].find(([, { revision }]) => revision === end.revision) : undefined;
-    const point = pointId({ ...end, timeline: shortIdOf(catalog.history) });
+    const point = pointId({ ...end, timeline: shortIdOf(catalog.timeline) });
     await checkPoint(backups, history, split?.[0] ?? stepAt(end), point);
   }
 }

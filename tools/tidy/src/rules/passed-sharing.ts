@@ -12,7 +12,7 @@ const creators = new Set([
 
 /** Public functions that create a private scheduler and private budgets for a program that passes none. */
 const withDefault =
-  /(?:new (?:GrpcServer|ClientListener|Lessor|PastMoments)|(?:Store|Member)\.open|(?<![\w.])(?:etcdServices|withMemberRouting|restoreBackup|openMoment|openPoint)|database\.defragment|RestoredKeys\.scan|\.buildIndex)\(/g;
+  /(?:new (?:GrpcServer|ClientListener|Lessor|PastPoints)|(?:Store|Member)\.open|(?<![\w.])(?:etcdServices|withMemberRouting|restoreBackup|openPoint)|database\.defragment|RestoredKeys\.scan|\.buildIndex)\(/g;
 
 /** Finds parts of the server that would run outside its scheduler and its memory limit. */
 export function passedSharing(repository: Repository): Finding[] {

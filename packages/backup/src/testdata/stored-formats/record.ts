@@ -59,13 +59,13 @@ async function record(name: string, key: unknown): Promise<StoredBackup> {
     () => ask('leaseRevoke', 'LeaseRevokeRequest', { id: 1001n }),
     () => ask('authRoleAdd', 'AuthRoleAddRequest', { name: 'late' }),
   ];
-  const moments: PointQuery[] = [{}];
+  const queries: PointQuery[] = [{}];
   for (const [minute, step] of steps.entries()) {
     await leader.put(`k${minute % 3}`, `${minute}`);
     await clock.advance(20_000);
     await step();
     await clock.advance(20_000);
-    moments.push({ atMs: Math.trunc(clock.wallMs()) }, { revision: store.revision });
+    queries.push({ atMs: Math.trunc(clock.wallMs()) }, { revision: store.revision });
     await clock.advance(20_000);
   }
   await clock.advance(30_000);
@@ -74,10 +74,10 @@ async function record(name: string, key: unknown): Promise<StoredBackup> {
   for (const each of await target.list('')) objects[each.name] = Buffer.from(await target.get(each.name)).toString('base64');
   writeFileSync(join(import.meta.dirname, `${format}-${name}.br`), brotliCompressSync(JSON.stringify(objects)));
   const restores: StoredBackup['restores'][number][] = [];
-  for (const moment of moments) {
+  for (const query of queries) {
     const disk = new SimulatedDisk();
-    const { revision, snapDirectory } = await restoreBackup({ disk, target, key, compression, bumpRevision: 0, ...moment });
-    restores.push({ moment, revision, content: contentOf(await Database.open({ disk, path: `${snapDirectory}/db` })) });
+    const { revision, snapDirectory } = await restoreBackup({ disk, target, key, compression, bumpRevision: 0, ...query });
+    restores.push({ moment: query, revision, content: contentOf(await Database.open({ disk, path: `${snapDirectory}/db` })) });
   }
   return { commit, endMs: Math.trunc(clock.wallMs()), restores };
 }

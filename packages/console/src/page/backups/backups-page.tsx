@@ -10,9 +10,9 @@ import { ownRights } from '../users/own-rights.ts';
 import { ReadableLinks } from '../users/readable-links.tsx';
 import { rangeFor, searchFor } from '../users/readable-ranges.ts';
 import { type BackupStatus, readStatus } from './backups.ts';
-import { KeysAtMoment } from './keys-at-moment.tsx';
-import { gapAround } from './moments-in-spans.ts';
-import { formatMoment, TimeLine } from './time-line.tsx';
+import { KeysAtPoint } from './keys-at-point.tsx';
+import { formatDateTime, TimeLine } from './time-line.tsx';
+import { gapAround } from './times-in-spans.ts';
 
 const refreshMs = 10_000;
 
@@ -42,7 +42,7 @@ function show(view: View): void {
   window.location.hash = addressFor(view);
 }
 
-/** Shows which moments are backed up, what was different then, and recovers keys. */
+/** Shows which times are backed up, what was different then, and recovers keys. */
 export function BackupsPage() {
   const [status, setStatus] = useState<BackupStatus | 'off'>();
   const [error, setError] = useState<Error>();
@@ -102,7 +102,7 @@ function Health({ status: { to, spans, verifiedMs, problem } }: { readonly statu
   const checked =
     verifiedMs === undefined
       ? 'The backups have never been verified.'
-      : `Last verified on ${formatMoment(verifiedMs)}.`;
+      : `Last verified on ${formatDateTime(verifiedMs)}.`;
   return (
     <section aria-label="Status" class="findings">
       {problem !== '' && <p class="finding critical">The last backup failed: {problem}</p>}
@@ -143,7 +143,7 @@ function PastKeys({ status: { spans } }: { readonly status: BackupStatus }) {
           <span>This moment cannot be restored. The nearest ones are</span>
           {near.map((each) => (
             <button key={each} type="button" onClick={() => show({ ...view, atMs: each })}>
-              {formatMoment(each)}
+              {formatDateTime(each)}
             </button>
           ))}
         </div>
@@ -151,7 +151,7 @@ function PastKeys({ status: { spans } }: { readonly status: BackupStatus }) {
       {atMs !== undefined && near === undefined && (
         <>
           <form class="toolbar" onSubmit={search} key={find}>
-            <h2>{formatMoment(atMs)}</h2>
+            <h2>{formatDateTime(atMs)}</h2>
             <fieldset class="segments" aria-label="Keys to list">
               <button type="button" aria-pressed={onlyChanges} onClick={() => show({ ...view, onlyChanges: true })}>
                 Changed since
@@ -179,7 +179,7 @@ function PastKeys({ status: { spans } }: { readonly status: BackupStatus }) {
             />
           )}
           {rights !== undefined && rights.readable?.length !== 0 && (
-            <KeysAtMoment
+            <KeysAtPoint
               key={`${atMs} ${find} ${all}`}
               atMs={atMs}
               range={rangeFor(find)}

@@ -48,21 +48,21 @@ export async function readStatus(signal?: AbortSignal): Promise<BackupStatus | u
 }
 
 /** A time in milliseconds since 1970, or the revision that an earlier response has found for it. */
-export type Moment = { readonly atMs: number } | { readonly revision: string };
+export type Point = { readonly atMs: number } | { readonly revision: string };
 
-const momentJson = (moment: Moment) =>
-  'revision' in moment ? { revision: moment.revision } : { at_ms: String(Math.round(moment.atMs)) };
+const pointJson = (point: Point) =>
+  'revision' in point ? { revision: point.revision } : { at_ms: String(Math.round(point.atMs)) };
 
-/** How much of a moment the member has restored so far; `undefined` if it is not restoring any. */
+/** How much of a recovery point the member has restored so far; `undefined` if it is not restoring any. */
 export const opening = signal<{ readonly doneBytes: number; readonly totalBytes: number } | undefined>(undefined);
 
-/** Time between two requests while a moment is being restored, in milliseconds. */
+/** Time between two requests while a recovery point is being restored, in milliseconds. */
 const openingAskMs = 1_000;
 
-/** A moment is restored in pieces of up to three seconds, so this is a member that hangs. In milliseconds. */
+/** A recovery point is restored in pieces of up to three seconds, so this is a member that hangs. In milliseconds. */
 const timeoutMsDefault = 30_000;
 
-/** Asks about a moment, and waits while the member restores it. */
+/** Asks about a recovery point, and waits while the member restores it. */
 async function ask<Answer>(
   method: string,
   request: object,
@@ -101,7 +101,7 @@ export function refusalIn({ message }: Error) {
   return nearest.length === 0 ? undefined : { problem, nearest };
 }
 
-/** A key at a moment, compared with the present if `kind` is set. */
+/** A key at a recovery point, compared with the present if `kind` is set. */
 export interface PastKey {
   readonly key: Bytes;
   readonly kind: 'deleted' | 'changed' | 'created' | undefined;
@@ -119,9 +119,9 @@ export interface EntryPage {
 /** Number of keys on a page. More can be loaded. */
 const pageEntries = 200;
 
-function rangeJson(moment: Moment, { key, end }: KeyRange) {
+function rangeJson(point: Point, { key, end }: KeyRange) {
   return {
-    moment: momentJson(moment),
+    moment: pointJson(point),
     key: toBase64(key.length === 0 ? Uint8Array.of(0) : key),
     range_end: toBase64(end),
     limit: pageEntries,
@@ -146,8 +146,8 @@ function pageOf({ revision = '0', next_key, warnings = [] }: PageJson, entries: 
 }
 
 /** Lists the keys that are different today. */
-export async function listChanges(moment: Moment, range: KeyRange, signal?: AbortSignal): Promise<EntryPage> {
-  const answer = await ask<PageJson & { changes?: readonly ChangeJson[] }>('diff', rangeJson(moment, range), signal);
+export async function listChanges(point: Point, range: KeyRange, signal?: AbortSignal): Promise<EntryPage> {
+  const answer = await ask<PageJson & { changes?: readonly ChangeJson[] }>('diff', rangeJson(point, range), signal);
   return pageOf(
     answer,
     (answer.changes ?? []).map(({ key = '', before, after }) => ({
@@ -158,23 +158,23 @@ export async function listChanges(moment: Moment, range: KeyRange, signal?: Abor
 }
 
 /** Lists all keys as they were. */
-export async function listKeys(moment: Moment, range: KeyRange, signal?: AbortSignal): Promise<EntryPage> {
-  const answer = await ask<PageJson & { kvs?: readonly KeyValueJson[] }>('range', rangeJson(moment, range), signal);
+export async function listKeys(point: Point, range: KeyRange, signal?: AbortSignal): Promise<EntryPage> {
+  const answer = await ask<PageJson & { kvs?: readonly KeyValueJson[] }>('range', rangeJson(point, range), signal);
   return pageOf(
     answer,
     (answer.kvs ?? []).map((each) => ({ key: keyValueOf(each).key, kind: undefined })),
   );
 }
 
-/** A key at a moment and today; `undefined` where it does not exist. */
+/** A key at a recovery point and today; `undefined` where it does not exist. */
 export interface Comparison {
   readonly before: KeyValue | undefined;
   readonly after: KeyValue | undefined;
 }
 
-/** Reads a key's value at a moment, and the current one if it is different. */
-export async function compareKey(moment: Moment, key: Bytes, signal?: AbortSignal): Promise<Comparison> {
-  const request = { moment: momentJson(moment), key: toBase64(key) };
+/** Reads a key's value at a recovery point, and the current one if it is different. */
+export async function compareKey(point: Point, key: Bytes, signal?: AbortSignal): Promise<Comparison> {
+  const request = { moment: pointJson(point), key: toBase64(key) };
   const { changes = [] } = await ask<{ changes?: readonly ChangeJson[] }>('diff', request, signal);
   const [change] = changes;
   if (change !== undefined) {
@@ -195,7 +195,7 @@ export interface Recovery {
 }
 
 export interface RecoveryRequest {
-  readonly moment: Moment;
+  readonly point: Point;
   /** Single keys, which have no end, or ranges. */
   readonly keys: readonly { readonly key: Bytes; readonly end?: Bytes }[];
   /** Whether to overwrite keys that have been changed since. */
@@ -204,7 +204,7 @@ export interface RecoveryRequest {
   readonly preview?: Recovery;
 }
 
-/** Puts keys back as they were at a moment. */
+/** Puts keys back as they were at a recovery point. */
 export async function recover(request: RecoveryRequest, signal?: AbortSignal): Promise<Recovery> {
   const {
     header,
@@ -217,7 +217,7 @@ export async function recover(request: RecoveryRequest, signal?: AbortSignal): P
   }>(
     'recover',
     {
-      moment: momentJson(request.moment),
+      moment: pointJson(request.point),
       keys: request.keys.map(({ key, end }) => ({
         key: toBase64(key.length === 0 && end !== undefined ? Uint8Array.of(0) : key),
         ...(end && { range_end: toBase64(end) }),

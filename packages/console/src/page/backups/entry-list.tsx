@@ -7,18 +7,18 @@ import { useAnswer } from '../shell/use-answer.ts';
 import { mayWriteKey, mayWriteSome } from '../users/own-rights.ts';
 import { Difference } from '../values/difference.tsx';
 import { ValueView } from '../values/value-view.tsx';
-import { compareKey, type Moment, type PastKey } from './backups.ts';
+import { compareKey, type PastKey, type Point } from './backups.ts';
 
 interface EntryListProps {
-  readonly moment: Moment;
+  readonly point: Point;
   readonly entries: readonly PastKey[];
   /** The ticked keys, by their text. */
   readonly picked: ReadonlyMap<string, Bytes>;
   readonly onPick: (picked: ReadonlyMap<string, Bytes>) => void;
 }
 
-/** Lists keys of a moment. Each can be opened, and ticked to be recovered. */
-export function EntryList({ moment, entries, picked, onPick }: EntryListProps) {
+/** Lists keys of a recovery point. Each can be opened, and ticked to be recovered. */
+export function EntryList({ point, entries, picked, onPick }: EntryListProps) {
   // A key that was created since has no earlier state.
   const isRecoverable = ({ key, kind }: PastKey) => kind !== 'created' && mayWriteKey(key);
   const recoverable = entries.filter(isRecoverable);
@@ -42,7 +42,7 @@ export function EntryList({ moment, entries, picked, onPick }: EntryListProps) {
       )}
       <ul class="events backup-entries">
         {entries.map((entry) => (
-          <EntryRow key={keyText(entry.key)} entry={entry} moment={moment}>
+          <EntryRow key={keyText(entry.key)} entry={entry} point={point}>
             {mayWriteSome() && (
               <input
                 type="checkbox"
@@ -61,12 +61,12 @@ export function EntryList({ moment, entries, picked, onPick }: EntryListProps) {
 
 interface EntryRowProps {
   readonly entry: PastKey;
-  readonly moment: Moment;
+  readonly point: Point;
   /** The checkbox. */
   readonly children: ComponentChildren;
 }
 
-function EntryRow({ entry: { key, kind }, moment, children }: EntryRowProps) {
+function EntryRow({ entry: { key, kind }, point, children }: EntryRowProps) {
   const [isOpen, setOpen] = useState(false);
   return (
     <li>
@@ -79,7 +79,7 @@ function EntryRow({ entry: { key, kind }, moment, children }: EntryRowProps) {
       </div>
       {isOpen && (
         <div class="event-detail">
-          <KeyAtMoment moment={moment} name={key} />
+          <KeyAtPoint point={point} name={key} />
         </div>
       )}
     </li>
@@ -87,8 +87,8 @@ function EntryRow({ entry: { key, kind }, moment, children }: EntryRowProps) {
 }
 
 /** Shows the value that a key had, or what has changed since. */
-function KeyAtMoment({ moment, name }: { readonly moment: Moment; readonly name: Bytes }) {
-  const { value: found, error, reload } = useAnswer((signal) => compareKey(moment, name, signal), []);
+function KeyAtPoint({ point, name }: { readonly point: Point; readonly name: Bytes }) {
+  const { value: found, error, reload } = useAnswer((signal) => compareKey(point, name, signal), []);
   if (error) return <Problem error={error} onRetry={reload} />;
   if (found === undefined) return <Loading what="the value" />;
   const { before, after } = found;

@@ -11,8 +11,8 @@ it('a search goes on after answers without any keys', async () => {
     { revision: '7', entries: [deleted], next: undefined },
   ];
   const asked: string[] = [];
-  const list = async (moment: object, { key }: { key: Uint8Array }) => {
-    asked.push(`${JSON.stringify(moment)} ${new TextDecoder().decode(key)}`);
+  const list = async (point: object, { key }: { key: Uint8Array }) => {
+    asked.push(`${JSON.stringify(point)} ${new TextDecoder().decode(key)}`);
     return answers[asked.length - 1] as EntryPage;
   };
   const range = { key: utf8('/'), end: utf8('0') };

@@ -1,10 +1,10 @@
 import type { KeyRange } from '../users/readable-ranges.ts';
-import type { EntryPage, Moment } from './backups.ts';
+import type { EntryPage, Point } from './backups.ts';
 
 /** Number of keys to add to a list at a time. */
 const addedEntries = 200;
 
-type ListEntries = (moment: Moment, range: KeyRange, signal?: AbortSignal) => Promise<EntryPage>;
+type ListEntries = (point: Point, range: KeyRange, signal?: AbortSignal) => Promise<EntryPage>;
 
 /**
  * Adds pages to those that are shown until there are enough keys, and yields all pages after each one. A member answers
@@ -12,7 +12,7 @@ type ListEntries = (moment: Moment, range: KeyRange, signal?: AbortSignal) => Pr
  */
 export async function* morePages(
   list: ListEntries,
-  moment: Moment,
+  point: Point,
   range: KeyRange,
   shown: readonly EntryPage[],
   signal?: AbortSignal,
@@ -22,7 +22,7 @@ export async function* morePages(
   do {
     const last = pages.at(-1);
     const rest = last?.next === undefined ? range : { key: last.next, end: range.end };
-    pages = [...pages, await list(last === undefined ? moment : { revision: last.revision }, rest, signal)];
+    pages = [...pages, await list(last === undefined ? point : { revision: last.revision }, rest, signal)];
     yield pages;
   } while (pages.at(-1)?.next !== undefined && countEntries(pages) < wanted);
 }

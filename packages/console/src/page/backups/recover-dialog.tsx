@@ -5,7 +5,7 @@ import { Confirm } from '../parts/confirm.tsx';
 import { formatCount, plural } from '../parts/format.ts';
 import { Dialog, Loading, Problem } from '../parts/parts.tsx';
 import { useAnswer } from '../shell/use-answer.ts';
-import { type Moment, type RecoveryAction, recover } from './backups.ts';
+import { type Point, type RecoveryAction, recover } from './backups.ts';
 
 const words: Readonly<Record<RecoveryAction, string>> = {
   PUT_BACK: 'written again',
@@ -21,7 +21,7 @@ const isWritten = (action: RecoveryAction) => action === 'PUT_BACK' || action ==
 const shownMax = 500;
 
 interface RecoverDialogProps {
-  readonly moment: Moment;
+  readonly point: Point;
   readonly keys: readonly { readonly key: Bytes; readonly end?: Bytes }[];
   readonly onClose: () => void;
   /** Receives a sentence that says what was written. */
@@ -29,9 +29,9 @@ interface RecoverDialogProps {
 }
 
 /** Shows what recovering some keys will write, and writes it. */
-export function RecoverDialog({ moment, keys, onClose, onDone }: RecoverDialogProps) {
+export function RecoverDialog({ point, keys, onClose, onDone }: RecoverDialogProps) {
   const [overwrite, setOverwrite] = useState(false);
-  const request = { moment, keys, overwrite };
+  const request = { point, keys, overwrite };
   const preview = useAnswer((signal) => recover(request, signal), [overwrite]);
   const writing = useRef<AbortController>(undefined);
   const [isPartial, setPartial] = useState(false);

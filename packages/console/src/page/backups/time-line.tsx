@@ -1,7 +1,7 @@
 import { doubtOfLocalTime } from '@quorate/browsing/views';
 import { useState } from 'preact/hooks';
 import type { RecoveryWindow } from './backups.ts';
-import { sharesOf, toTimeField } from './moments-in-spans.ts';
+import { sharesOf, toTimeField } from './times-in-spans.ts';
 
 const windows = [
   { label: 'Last hour', ms: 3_600_000 },
@@ -12,23 +12,23 @@ const windows = [
 interface TimeLineProps {
   /** At least one. */
   readonly spans: readonly RecoveryWindow[];
-  /** The chosen moment, in milliseconds since 1970; `undefined` if none has been chosen. */
+  /** The chosen time, in milliseconds since 1970; `undefined` if none has been chosen. */
   readonly atMs: number | undefined;
   readonly onChoose: (atMs: number) => void;
 }
 
-/** Formats a moment with its date: `24 Dec, 13:05:20`. */
-export function formatMoment(timeMs: number): string {
+/** Formats a time with its date: `24 Dec, 13:05:20`. */
+export function formatDateTime(timeMs: number): string {
   const date = new Date(timeMs).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' });
   return `${date}, ${new Date(timeMs).toLocaleTimeString('en-GB')}`;
 }
 
-/** Shows which moments can be restored, and lets the user choose one by dragging or typing. */
+/** Shows which times can be restored, and lets the user choose one by dragging or typing. */
 export function TimeLine({ spans, atMs, onChoose }: TimeLineProps) {
   const firstMs = spans[0]?.fromMs ?? 0;
   const lastMs = spans.at(-1)?.toMs ?? 0;
   const [windowMs, setWindowMs] = useState<number>(Number.POSITIVE_INFINITY);
-  /** The moment under the handle while it is being dragged. */
+  /** The time under the handle while it is being dragged. */
   const [draggedMs, setDraggedMs] = useState<number>();
   /** A typed time that fits no instant or two, until one is chosen. */
   const [doubtful, setDoubtful] = useState<string>();
@@ -38,7 +38,7 @@ export function TimeLine({ spans, atMs, onChoose }: TimeLineProps) {
     onChoose(chosenMs);
   };
   const useful = windows.filter(({ ms }) => ms === Number.POSITIVE_INFINITY || ms < lastMs - firstMs);
-  // A chosen moment stays in sight.
+  // A chosen time stays in sight.
   const fromMs = Math.max(firstMs, Math.min(lastMs - windowMs, atMs ?? lastMs));
   const shownMs = draggedMs ?? atMs ?? lastMs;
   return (
@@ -89,7 +89,7 @@ export function TimeLine({ spans, atMs, onChoose }: TimeLineProps) {
         <input
           type="range"
           aria-label="Drag to a moment"
-          aria-valuetext={formatMoment(shownMs)}
+          aria-valuetext={formatDateTime(shownMs)}
           min={fromMs}
           max={lastMs}
           step={1000}
@@ -102,9 +102,9 @@ export function TimeLine({ spans, atMs, onChoose }: TimeLineProps) {
         />
       </div>
       <div class="ends muted">
-        <span>{formatMoment(fromMs)}</span>
+        <span>{formatDateTime(fromMs)}</span>
         {spans.length > 1 && <span>Moments in the gaps cannot be restored.</span>}
-        <span>{formatMoment(lastMs)}</span>
+        <span>{formatDateTime(lastMs)}</span>
       </div>
     </div>
   );

@@ -7,12 +7,12 @@ import {
   type BackupError,
   type BackupTarget,
   type EncryptionKey,
-  type Moment,
-  type OpenMoment,
+  type OpenPoint,
+  openPoint,
   openTarget,
+  type PointQuery,
 } from '@quorate/backup';
 import { readKeyFile, storedWithinMs } from '@quorate/backup/catalog';
-import { openPoint } from '@quorate/backup/recover';
 import type { EtcdClient } from '@quorate/client';
 import { NodeClock, NodeDisk } from '@quorate/node-ports';
 import { hex16 } from '@quorate/protocol/conventions';
@@ -22,7 +22,7 @@ import { ProgressBar } from '../../progress/progress-bar.ts';
 import { askMember, type MemberBackups } from './ask-member.ts';
 import { interruptible, stopIfInterrupted } from './interruptible.ts';
 import { OwnerKeepingDisk } from './owner-keeping-disk.ts';
-import { parseMoment } from './parse-moment.ts';
+import { parseTime } from './parse-time.ts';
 
 export const unconfirmedBase = 'an unconfirmed base backup: no majority of the members was found to have the same keys';
 
@@ -50,13 +50,13 @@ export async function backupPlace(context: CommandContext, given = ''): Promise<
 }
 
 /** The cluster that `--cluster` names, if it is given. */
-export function chosenCluster({ flags }: CommandContext): Pick<Moment, 'clusterId'> {
+export function chosenCluster({ flags }: CommandContext): Pick<PointQuery, 'clusterId'> {
   const clusterId = flags.string('cluster').toLowerCase();
   return clusterId === '' ? {} : { clusterId: clusterId.padStart(16, '0') };
 }
 
 /** The state that `--at`, `--revision` or `--point` names; the newest if none is given. */
-export function chosenMoment(context: CommandContext, flag = 'at'): Moment {
+export function chosenPoint(context: CommandContext, flag = 'at'): PointQuery {
   const { flags } = context;
   const given = (flag === 'at' ? ['at', 'revision', 'point'] : [flag]).filter((name) => flags.isGiven(name));
   // A variable without a value must not mean the newest state.
@@ -69,15 +69,15 @@ export function chosenMoment(context: CommandContext, flag = 'at'): Moment {
   if (name === 'revision') return { ...cluster, revision: flags.number(name) };
   const text = flags.string(name);
   const isPoint = name === 'point' || (name === 'to' && /^[\da-f]{8}-\d+-\d+/.test(text));
-  return isPoint ? { ...cluster, point: text } : { ...cluster, atMs: parseMoment(text, Date.now()) };
+  return isPoint ? { ...cluster, point: text } : { ...cluster, atMs: parseTime(text, Date.now()) };
 }
 
 /** Opens a recovery point in a temporary folder for `work`. Nothing of it remains, however the program ends. */
-export async function withMoment<Result>(
+export async function withPoint<Result>(
   { io }: CommandContext,
   place: BackupPlace,
-  moment: Moment & Pick<Parameters<typeof openPoint>[0], 'dropsHistory' | 'onDamage'>,
-  work: (opened: OpenMoment) => Promise<Result>,
+  query: PointQuery & Pick<Parameters<typeof openPoint>[0], 'dropsHistory' | 'onDamage'>,
+  work: (opened: OpenPoint) => Promise<Result>,
 ): Promise<Result> {
   const folder = await mkdtemp(join(tmpdir(), 'quoratectl-backup-'));
   const remove = () => rmSync(folder, { recursive: true, force: true });
@@ -88,7 +88,7 @@ export async function withMoment<Result>(
       openPoint({
         dropsHistory: true,
         onDamage: (error) => warnOfDamage(io, error),
-        ...moment,
+        ...query,
         ...place,
         target: interruptible(place.target, io),
         disk: new NodeDisk(),
@@ -99,7 +99,7 @@ export async function withMoment<Result>(
           bar.show(done, total);
         },
       });
-    const opened = await onceStored(moment, io, open);
+    const opened = await onceStored(query, io, open);
     bar[Symbol.dispose]();
     warnOfDoubts(io, opened);
     // The open file stays readable.
@@ -112,11 +112,7 @@ export async function withMoment<Result>(
 }
 
 /** A target may hold the backups of several clusters. */
-export async function warnOfOtherCluster(
-  { io }: CommandContext,
-  opened: OpenMoment,
-  client: EtcdClient,
-): Promise<void> {
+export async function warnOfOtherCluster({ io }: CommandContext, opened: OpenPoint, client: EtcdClient): Promise<void> {
   const clusterId = hex16((await client.maintenance.status({ signal: io.interrupted })).header?.clusterId ?? 0n);
   if (opened.clusterId === clusterId) return;
   io.stderr.write(
@@ -131,7 +127,7 @@ export function warnOfDamage({ stderr }: CommandContext['io'], { message }: Erro
 /** Says so if values may be wrong, or another cluster may be meant. */
 export function warnOfDoubts(
   { stderr }: CommandContext['io'],
-  doubts: Pick<OpenMoment, 'isSuspect' | 'isUnconfirmed' | 'passedOver'>,
+  doubts: Pick<OpenPoint, 'isSuspect' | 'isUnconfirmed' | 'passedOver'>,
 ): void {
   const { isSuspect, isUnconfirmed, passedOver = [] } = doubts;
   for (const id of passedOver) {
@@ -148,7 +144,11 @@ export function warnOfDoubts(
 }
 
 /** Repeats `open` while a time that has just passed is not stored yet. */
-export async function onceStored<T>({ atMs }: Moment, io: CommandContext['io'], open: () => Promise<T>): Promise<T> {
+export async function onceStored<T>(
+  { atMs }: PointQuery,
+  io: CommandContext['io'],
+  open: () => Promise<T>,
+): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await open();

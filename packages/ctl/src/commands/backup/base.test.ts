@@ -4,10 +4,10 @@ import { answerTo } from './base.ts';
 
 it("does not take a clone's new timeline for the one that --make-default has asked for", () => {
   const timeline = (id: string, ...notes: string[]) =>
-    ({ history: { clusterId: 'c', id }, notes }) as unknown as Catalog;
+    ({ timeline: { clusterId: 'c', id }, notes }) as unknown as Catalog;
   const [asked, own, clone] = [timeline('1-aaaaaaaa'), timeline('2-bbbbbbbb'), timeline('3-cccccccc')];
   const answered = timeline('1-aaaaaaaa', 'c/1-aaaaaaaa/notes/chosen-bbbbbbbb');
-  expect(answerTo(asked.history, [asked], [clone, asked])).toBeUndefined();
-  expect(answerTo(asked.history, [asked], [clone, own, answered])).toBe(own);
-  expect(answerTo(asked.history, [own, answered], [clone, own, answered])).toBeUndefined();
+  expect(answerTo(asked.timeline, [asked], [clone, asked])).toBeUndefined();
+  expect(answerTo(asked.timeline, [asked], [clone, own, answered])).toBe(own);
+  expect(answerTo(asked.timeline, [own, answered], [clone, own, answered])).toBeUndefined();
 });

@@ -27,23 +27,23 @@ export function takeBaseBackup(context: CommandContext): Promise<void> {
     const place = await backupPlace(context);
     const { target } = place;
     const catalogs = await readCatalogs(target, chosenCluster(context).clusterId);
-    const timeline = context.flags.string('make-default');
-    if (timeline !== '') return makeDefault(context, target, catalogs, timeline);
+    const shortId = context.flags.string('make-default');
+    if (shortId !== '') return makeDefault(context, target, catalogs, shortId);
     const reading = { target, format: { ...place, compression: zstd } };
     const before = chosenTimeline(await currentClusters(catalogs, reading, place.preferredClusterId), target.url);
-    const { history } = before;
-    const request = await requestBase(target, history, Date.now());
+    const { timeline } = before;
+    const request = await requestBase(target, timeline, Date.now());
     io.stderr.write('Waiting for the writer, which polls for requests every 15 seconds\n');
     for (let [parts, partMs] = [before.unfinished.length, performance.now()]; !io.interrupted.aborted; ) {
       await setTimeout(listEveryMs);
-      const now = (await readCatalogs(target, history.clusterId)).find((each) => each.history.id === history.id);
+      const now = (await readCatalogs(target, timeline.clusterId)).find((each) => each.timeline.id === timeline.id);
       const base = now?.copies.findLast(({ runMs }) => runMs >= newestKnown(before).runMs);
       const isNew = base !== undefined && !before.copies.some(({ parts: [first] }) => first === base.parts[0]);
       // One that was under way before the request leaves the request there.
       const isServed = !now?.notes.includes(request) || performance.now() - partMs > silentMsMax;
       if (isNew && isServed) {
         if (base.isUnconfirmed) io.stderr.write(`warning: this is ${unconfirmedBase}\n`);
-        const point = pointId({ ...base.position, timeline: shortIdOf(history) });
+        const point = pointId({ ...base.position, timeline: shortIdOf(timeline) });
         io.stdout.write(
           `Stored a base backup of revision ${base.revision}: recovery point ${point} of ${timeText(base.atMs)}\n`,
         );
@@ -64,32 +64,32 @@ async function makeDefault(
   { io }: CommandContext,
   target: BackupTarget,
   before: readonly Catalog[],
-  timeline: string,
+  shortId: string,
 ): Promise<void> {
-  const { history } = before.find((each) => shortIdOf(each.history) === timeline && !isFormat1(each.history)) ?? {};
+  const { timeline } = before.find((each) => shortIdOf(each.timeline) === shortId && !isFormat1(each.timeline)) ?? {};
   const hint = "The log of the cluster's leader names its timeline.";
-  if (history === undefined)
-    throw new CtlError(exitCode.badArguments, `${target.url} has no timeline ${timeline}`, hint);
-  const request = await requestDefault(target, history, Date.now());
+  if (timeline === undefined)
+    throw new CtlError(exitCode.badArguments, `${target.url} has no timeline ${shortId}`, hint);
+  const request = await requestDefault(target, timeline, Date.now());
   io.stderr.write('Waiting for the writer, which polls for requests every 15 seconds\n');
   try {
     for (let [parts, partMs] = [0, performance.now()]; performance.now() - partMs <= silentMsMax; ) {
       await setTimeout(listEveryMs);
       if (io.interrupted.aborted) throw new CtlError(exitCode.error, 'interrupted');
-      const catalogs = await readCatalogs(target, history.clusterId);
-      const newest = answerTo(history, before, catalogs);
+      const catalogs = await readCatalogs(target, timeline.clusterId);
+      const newest = answerTo(timeline, before, catalogs);
       if (newest === undefined) continue;
       if (newest.copies.length > 0) {
-        io.stdout.write(`Stored a base backup in the new timeline ${shortIdOf(newest.history)}\n`);
+        io.stdout.write(`Stored a base backup in the new timeline ${shortIdOf(newest.timeline)}\n`);
         if (newest === catalogs[0] && currentTimelines(catalogs).length === 1) return;
-        const advice = `Stop it, and repeat this with --make-default ${shortIdOf(newest.history)}.`;
+        const advice = `Stop it, and repeat this with --make-default ${shortIdOf(newest.timeline)}.`;
         throw new CtlError(exitCode.error, 'another cluster with this id still writes to the target', advice);
       }
       if (newest.unfinished.length > parts) [parts, partMs] = [newest.unfinished.length, performance.now()];
     }
     throw new CtlError(
       exitCode.error,
-      `no running cluster writes timeline ${timeline}, so the default is unchanged`,
+      `no running cluster writes timeline ${shortId}, so the default is unchanged`,
       hint,
     );
   } finally {
@@ -100,17 +100,17 @@ async function makeDefault(
 
 /** The new timeline that the writer of `asked` has begun for the request. A clone may begin one at the same time. */
 export function answerTo(
-  asked: Catalog['history'],
+  asked: Catalog['timeline'],
   before: readonly Catalog[],
   now: readonly Catalog[],
 ): Catalog | undefined {
-  const { notes = [] } = now.find(({ history }) => history.id === asked.id) ?? {};
-  const begun = now.filter(({ history }) => !before.some((each) => each.history.id === history.id));
-  return begun.find(({ history }) => notes.includes(chosenNoteName(asked, history)));
+  const { notes = [] } = now.find(({ timeline }) => timeline.id === asked.id) ?? {};
+  const begun = now.filter(({ timeline }) => !before.some((each) => each.timeline.id === timeline.id));
+  return begun.find(({ timeline }) => notes.includes(chosenNoteName(asked, timeline)));
 }
 
 function chosenTimeline(catalogs: readonly Catalog[], url: string): Catalog {
-  const clusterIds = [...new Set(catalogs.map(({ history }) => history.clusterId))];
+  const clusterIds = [...new Set(catalogs.map(({ timeline }) => timeline.clusterId))];
   if (clusterIds.length > 1) {
     throw new CtlError(
       exitCode.badArguments,
@@ -124,7 +124,5 @@ function chosenTimeline(catalogs: readonly Catalog[], url: string): Catalog {
       exitCode.error,
       `${url} has no backups: its disk is not mounted, or the leader has not stored its first one yet. The leader's log says which`,
     );
-  if (isFormat1(catalog.history))
-    throw new CtlError(exitCode.error, 'the writer runs an earlier release, which does not accept requests');
   return catalog;
 }

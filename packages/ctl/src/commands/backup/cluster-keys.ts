@@ -1,4 +1,4 @@
-import type { KeyRange, RecoveringCluster } from '@quorate/backup/recover';
+import type { KeyRange, RunningCluster } from '@quorate/backup/recover';
 import { EtcdClient, prefix } from '@quorate/client';
 import { type Connection, createConnection } from '@quorate/client/raw';
 import { services } from '@quorate/protocol';
@@ -40,11 +40,7 @@ export function keysBelow(begin: string): KeyRange {
 }
 
 /** The cluster behind a client, as a recovery sees it. The signal ends its calls. */
-export function clusterOf(
-  { kv, leases }: EtcdClient,
-  { transport }: Connection,
-  signal: AbortSignal,
-): RecoveringCluster {
+export function clusterOf({ kv, leases }: EtcdClient, { transport }: Connection, signal: AbortSignal): RunningCluster {
   return {
     keys: (range) => kv.scan(range, { signal }),
     get: (key) => kv.get(key, { signal }),

@@ -3,7 +3,7 @@ import type { CommandContext } from '../../command-spec.ts';
 import { print } from '../../printing/print.ts';
 import { visibleKey } from '../../text/visible-key.ts';
 import { changeLines } from '../diff/change-lines.ts';
-import { backupPlace, chosenMoment, explained, warnOfOtherCluster, withMoment } from './backup-place.ts';
+import { backupPlace, chosenPoint, explained, warnOfOtherCluster, withPoint } from './backup-place.ts';
 import { chosenKeys } from './chosen-keys.ts';
 import { clusterOf, keysBelow, withClient } from './cluster-keys.ts';
 
@@ -14,7 +14,7 @@ export function diffSince(context: CommandContext): Promise<void> {
     const { prefix, includes } = chosenKeys(context);
     const range = keysBelow(prefix);
     const changes: KeyChange[] = [];
-    await withMoment(context, place, chosenMoment(context), async (opened) => {
+    await withPoint(context, place, chosenPoint(context), async (opened) => {
       const collect = async (after: Parameters<typeof keyChanges>[1]): Promise<void> => {
         for await (const change of keyChanges(keysOf(opened, range), after)) {
           if (includes(change.key)) changes.push(change);
@@ -26,7 +26,7 @@ export function diffSince(context: CommandContext): Promise<void> {
           await collect(clusterOf(...client, context.io.interrupted).keys(range));
         });
       } else {
-        await withMoment(context, place, chosenMoment(context, 'to'), (later) => collect(keysOf(later, range)));
+        await withPoint(context, place, chosenPoint(context, 'to'), (later) => collect(keysOf(later, range)));
       }
     });
     await printChanges(context, changes);

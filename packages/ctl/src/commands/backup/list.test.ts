@@ -9,5 +9,5 @@ it.each([
   const position = { revision: 1, step: 0 };
   const copies = [{ position, runMs: 0, sizeBytes: 100 }];
   const changes = [{ end: position, runMs: minutes * 60_000, sizeBytes: 1000 }];
-  expect(growthOf({ history: {}, copies, changes, damaged: [] } as unknown as Catalog)).toBe(bytes);
+  expect(growthOf({ timeline: {}, copies, changes, damaged: [] } as unknown as Catalog)).toBe(bytes);
 });

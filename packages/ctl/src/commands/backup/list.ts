@@ -45,9 +45,9 @@ export function listBackups(context: CommandContext): Promise<void> {
       ...[span.growthBytesPerDay === 0 ? 'unknown' : megabytes(span.growthBytesPerDay), span.lastPoint],
     ]);
     for (const warning of catalogs.flatMap(warningsOf)) context.io.stderr.write(`warning: ${warning}\n`);
-    for (const [at, { history }] of new Set(hosts).size > 1 ? catalogs.entries() : []) {
+    for (const [at, { timeline }] of new Set(hosts).size > 1 ? catalogs.entries() : []) {
       const host = hosts[at] && JSON.stringify(hosts[at]);
-      if (host) context.io.stderr.write(`note: timeline ${shortIdOf(history)} was last written by ${host}\n`);
+      if (host) context.io.stderr.write(`note: timeline ${shortIdOf(timeline)} was last written by ${host}\n`);
     }
     for await (const note of notesOn(catalogs, place, context.flags.string('from')))
       context.io.stderr.write(`note: ${note}\n`);
@@ -65,13 +65,13 @@ export function listBackups(context: CommandContext): Promise<void> {
 }
 
 function listedSpans(catalog: Catalog) {
-  const { history } = catalog;
+  const { timeline } = catalog;
   const common = {
-    clusterId: history.clusterId,
+    clusterId: timeline.clusterId,
     sizeBytes: sizeOf(catalog),
     verifiedMs: lastCheck([catalog])?.atMs ?? 0,
   };
-  const more = { timeline: shortIdOf(history), growthBytesPerDay: growthOf(catalog) };
+  const more = { timeline: shortIdOf(timeline), growthBytesPerDay: growthOf(catalog) };
   return windowsOf(catalog).flatMap((window) =>
     spansOf(window).map((span, index, all) => ({
       ...span,
@@ -102,7 +102,7 @@ export function growthOf(catalog: Catalog): number {
 }
 
 function warningsOf(catalog: Catalog): readonly string[] {
-  const [timeline, { end }, last] = [shortIdOf(catalog.history), newestKnown(catalog), windowsOf(catalog).at(-1)];
+  const [timeline, { end }, last] = [shortIdOf(catalog.timeline), newestKnown(catalog), windowsOf(catalog).at(-1)];
   const warnings =
     catalog.damaged.length > 0 ? [`timeline ${timeline} has ${catalog.damaged.length} damaged objects`] : [];
   if (isSuspect(catalog))
@@ -119,13 +119,13 @@ async function* notesOn(catalogs: readonly Catalog[], place: BackupPlace, from: 
   // Without a running member, the only timeline is probably about to be restored.
   if (catalogs.length < 2 && from !== '') return;
   for (const catalog of catalogs.filter(hasEnded)) {
-    const command = `quoratectl backup remove --timeline ${shortIdOf(catalog.history)}${from && ` --from ${shellWord(from)}`}`;
+    const command = `quoratectl backup remove --timeline ${shortIdOf(catalog.timeline)}${from && ` --from ${shellWord(from)}`}`;
     yield `${describe(catalog)} ${await whyKept(catalog, catalogs, place)}${cautionOn(catalog, catalogs.toReversed())}. If you will never restore it: ${command}`;
   }
 }
 
 async function whyKept(catalog: Catalog, all: readonly Catalog[], place: BackupPlace): Promise<string> {
-  const ofCluster = all.filter(({ history }) => history.clusterId === catalog.history.clusterId).toReversed();
+  const ofCluster = all.filter(({ timeline }) => timeline.clusterId === catalog.timeline.clusterId).toReversed();
   const inUse = ofCluster.filter((each) => !hasEnded(each));
   if (inUse.length === 0) return 'does not expire while no cluster with its id stores backups here';
   if (inUse.every(({ copies }) => copies.length === 0)) return 'is kept at least until the next one has a base backup';

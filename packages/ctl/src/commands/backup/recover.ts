@@ -6,7 +6,7 @@ import { CtlError, exitCode } from '../../ctl-error.ts';
 import { ProgressBar } from '../../progress/progress-bar.ts';
 import { isConfirmed } from '../../prompt/is-confirmed.ts';
 import { visibleKey } from '../../text/visible-key.ts';
-import { backupPlace, chosenMoment, explained, warnOfOtherCluster, withMoment } from './backup-place.ts';
+import { backupPlace, chosenPoint, explained, warnOfOtherCluster, withPoint } from './backup-place.ts';
 import { chosenKeys } from './chosen-keys.ts';
 import { clusterOf, keysBelow, withClient } from './cluster-keys.ts';
 import { stopIfInterrupted } from './interruptible.ts';
@@ -28,7 +28,7 @@ export function recoverKeys(context: CommandContext): Promise<void> {
       );
     }
     const place = await backupPlace(context);
-    await withMoment(context, place, chosenMoment(context), (opened) =>
+    await withPoint(context, place, chosenPoint(context), (opened) =>
       withClient(context, async (...client) => {
         await warnOfOtherCluster(context, opened, client[0]);
         const cluster = clusterOf(...client, afterGrace(io.interrupted));

@@ -4,7 +4,7 @@ import { cautionOn } from './remove.ts';
 
 it('warns of removing the newest timeline of a cluster that can be restored', () => {
   const timeline = (clusterId: string, bases: number) =>
-    ({ history: { clusterId }, copies: Array.from({ length: bases }) }) as unknown as Catalog;
+    ({ timeline: { clusterId }, copies: Array.from({ length: bases }) }) as unknown as Catalog;
   const all = [timeline('a', 0), timeline('a', 1), timeline('b', 1), timeline('a', 1)];
   expect(all.map((each) => cautionOn(each, all).includes('may still run'))).toEqual([false, true, true, false]);
 });

@@ -19,7 +19,7 @@ export function removeBackups(context: CommandContext): Promise<void> {
     let all: readonly Catalog[] = [];
     const read = async () => {
       all = await readCatalogs(target, clusterId);
-      const chosen = all.filter(({ history }) => timeline === '' || shortIdOf(history) === timeline);
+      const chosen = all.filter((each) => timeline === '' || shortIdOf(each.timeline) === timeline);
       const what = timeline === '' ? `backups of cluster ${clusterId}` : `timeline ${timeline}`;
       if (chosen.length === 0) throw new CtlError(exitCode.error, `${target.url} has no ${what}`);
       for (const catalog of chosen.filter((each) => !hasEnded(each))) {
@@ -33,9 +33,9 @@ export function removeBackups(context: CommandContext): Promise<void> {
     if (!flags.bool('yes')) {
       if (!(await isConfirmed(io, 'Delete these backups for good?')))
         throw new CtlError(exitCode.error, 'nothing was removed');
-      const shown = catalogs.map(({ history }) => history.id);
+      const shown = catalogs.map(({ timeline }) => timeline.id);
       // Its cluster may have started while the question was open.
-      catalogs = (await read()).filter(({ history }) => shown.includes(history.id));
+      catalogs = (await read()).filter(({ timeline }) => shown.includes(timeline.id));
     }
     for (const [index, catalog] of catalogs.entries()) {
       await removeTimeline(target, catalog).catch((error) => {
@@ -53,7 +53,7 @@ export function removeBackups(context: CommandContext): Promise<void> {
 /** Silence does not prove that a cluster is gone. `all` are in the order of a listing. */
 export function cautionOn(catalog: Catalog, all: readonly Catalog[]): string {
   const newest = all.find(
-    ({ history, copies }) => history.clusterId === catalog.history.clusterId && copies.length > 0,
+    ({ timeline, copies }) => timeline.clusterId === catalog.timeline.clusterId && copies.length > 0,
   );
   return newest === catalog
     ? '. It is the newest backup of its cluster, which may still run if the target is full or unreachable'
@@ -67,9 +67,9 @@ export function hasEnded(catalog: Catalog): boolean {
 }
 
 export function describe(catalog: Catalog): string {
-  const { history } = catalog;
+  const { timeline } = catalog;
   const facts = `${megabytes(sizeOf(catalog))}, last written ${timeText(newestKnown(catalog).atMs)}`;
-  return `timeline ${shortIdOf(history)} of cluster ${history.clusterId} (${facts})`;
+  return `timeline ${shortIdOf(timeline)} of cluster ${timeline.clusterId} (${facts})`;
 }
 
 export function megabytes(bytes: number): string {

@@ -8,7 +8,7 @@ import { ProgressBar } from '../../progress/progress-bar.ts';
 import { fileFailure } from '../snapshot/file-failure.ts';
 import { resolvedMemberOptions } from '../snapshot/new-member-options.ts';
 import { restoreSummary } from '../snapshot/restore-summary.ts';
-import { backupPlace, chosenMoment, explained, onceStored, warnOfDamage, warnOfDoubts } from './backup-place.ts';
+import { backupPlace, chosenPoint, explained, onceStored, warnOfDamage, warnOfDoubts } from './backup-place.ts';
 import { withClient } from './cluster-keys.ts';
 import { interruptible, stopIfInterrupted } from './interruptible.ts';
 
@@ -21,7 +21,7 @@ const choicesMax = 10;
 export function restoreFromBackup(context: CommandContext): Promise<void> {
   const { flags, io } = context;
   return explained(async () => {
-    const moment = chosenMoment(context);
+    const query = chosenPoint(context);
     const place = await backupPlace(context);
     const member = await resolvedMemberOptions(flags);
     using bar = new ProgressBar(io.stderr, 'restoring');
@@ -29,7 +29,7 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
       restoreBackup({
         ...place,
         target: interruptible(place.target, io),
-        ...moment,
+        ...query,
         ...member,
         clock: new NodeClock(),
         onProgress: (done, total) => {
@@ -38,7 +38,7 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
         },
         onDamage: (error) => warnOfDamage(io, error),
       });
-    const restored = await onceStored(moment, io, restore).catch((error) => {
+    const restored = await onceStored(query, io, restore).catch((error) => {
       bar[Symbol.dispose]();
       if (io.interrupted.aborted) io.stderr.write('Nothing was restored\n');
       throw fileFailure(error);
@@ -48,9 +48,9 @@ export function restoreFromBackup(context: CommandContext): Promise<void> {
     for (const warning of warningsOf(restored)) io.stderr.write(`warning: ${warning}\n`);
     if (
       flags.string('from') === '' &&
-      moment.atMs === undefined &&
-      moment.revision === undefined &&
-      moment.point === undefined
+      query.atMs === undefined &&
+      query.revision === undefined &&
+      query.point === undefined
     ) {
       await warnOfRunningCluster(context, restored);
     }
@@ -83,10 +83,10 @@ export function differenceFrom(
   return isBehind ? `${text}: either that member is behind, or these are a clone's backups` : undefined;
 }
 
-function distanceOf({ revision, atMs, history, newest, hasLaterState, hasRivals }: RestoredBackup): string {
+function distanceOf({ revision, atMs, timeline, newest, hasLaterState, hasRivals }: RestoredBackup): string {
   if (hasRivals) return "the target also has another timeline with this cluster id, which may be a clone's";
   const write = `the newest known write (revision ${newest.revision}, stored ${timeText(newest.atMs)})`;
-  if (newest.history.id !== history.id) return `${write} is in another timeline, ${shortIdOf(newest.history)}`;
+  if (newest.timeline.id !== timeline.id) return `${write} is in another timeline, ${shortIdOf(newest.timeline)}`;
   if (hasLaterState)
     return 'it has the newest keys, but the target has later records of users, roles, leases or alarms';
   if (newest.revision === revision) return 'it has the newest write in the target';

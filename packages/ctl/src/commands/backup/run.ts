@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { hostname } from 'node:os';
 import { BackupWriter, type BackupWriterOptions } from '@quorate/backup';
+import { adviceOf } from '@quorate/diagnosis/conditions';
 import { parseSize } from '@quorate/go-text';
 import { NodeClock, NodeRandom } from '@quorate/node-ports';
 import type { CommandContext } from '../../command-spec.ts';
@@ -48,6 +49,7 @@ export function runBackups(context: CommandContext): Promise<void> {
         keepMs: flags.milliseconds('keep'),
         sizeBytesMax,
         ...(memory === undefined ? {} : { memory }),
+        adviceOf,
         logger: { debug() {}, info: say, warn: say, error: say },
         isResponsible: () => true,
       });

@@ -1,4 +1,4 @@
-import type { OpenMoment } from '@quorate/backup';
+import type { OpenPoint } from '@quorate/backup';
 import type { EtcdClient } from '@quorate/client';
 import { AuthRole, AuthUser, LeaseRecord } from '@quorate/protocol';
 import { hex16 } from '@quorate/protocol/conventions';
@@ -28,7 +28,7 @@ export async function stateOfCluster(client: EtcdClient): Promise<State> {
   return state;
 }
 
-export function stateOfBackup({ store: { backend } }: OpenMoment): State {
+export function stateOfBackup({ store: { backend } }: OpenPoint): State {
   const state = new Map<string, string>();
   const revision = backend.get('auth', Buffer.from('authRevision'));
   const isEnabled = backend.get('auth', Buffer.from('authEnabled'))?.[0] === 1;

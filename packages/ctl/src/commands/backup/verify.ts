@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { type Catalog, type OpenMoment, readCatalogs, zstd } from '@quorate/backup';
+import { type Catalog, type OpenPoint, readCatalogs, zstd } from '@quorate/backup';
 import {
   currentTimelines,
   isBefore,
@@ -22,7 +22,7 @@ import type { CommandContext } from '../../command-spec.ts';
 import { longCall } from '../../connection/long-call.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
 import { visibleKey } from '../../text/visible-key.ts';
-import { type BackupPlace, backupPlace, chosenCluster, explained, withMoment } from './backup-place.ts';
+import { type BackupPlace, backupPlace, chosenCluster, explained, withPoint } from './backup-place.ts';
 import { withClient } from './cluster-keys.ts';
 import { pacedReader } from './paced-reader.ts';
 import { stateDifferences, stateOfBackup, stateOfCluster } from './state-differences.ts';
@@ -85,7 +85,7 @@ async function verify(verification: Verification): Promise<number> {
     const lasting = difference ?? differences.find((each) => earlier?.differences.includes(each));
     // Whoever verifies may have no right to write to the target.
     if (lasting !== undefined) {
-      await requestBase(place.target, catalog.history, Date.now()).catch(() => {});
+      await requestBase(place.target, catalog.timeline, Date.now()).catch(() => {});
       throw new CtlError(
         exitCode.error,
         `the backup differs from the cluster at revision ${window.to.revision}: ${lasting}`,
@@ -117,7 +117,7 @@ async function compareKeys(verification: Verification, stored: Stored) {
   const onDamage = (error: Error, name: string) => damaged.set(name, error);
   try {
     const point = { point: lastPointOf(catalog, window), allowsSuspect: true, dropsHistory: false, onDamage };
-    return await withMoment(context, place, point, async (opened) => {
+    return await withPoint(context, place, point, async (opened) => {
       for (const { message } of damaged.values()) {
         throw new CtlError(
           exitCode.error,
@@ -128,12 +128,12 @@ async function compareKeys(verification: Verification, stored: Stored) {
       return { stored, state: stateOfBackup(opened), difference: await differenceOf(opened, verification) };
     });
   } finally {
-    await reportDamage(place.target, catalog.history, [...damaged.keys()]).catch(() => {});
+    await reportDamage(place.target, catalog.timeline, [...damaged.keys()]).catch(() => {});
   }
 }
 
 /** Says how a restored state differs from the cluster; undefined if it does not. */
-async function differenceOf(opened: OpenMoment, verification: Verification): Promise<string | undefined> {
+async function differenceOf(opened: OpenPoint, verification: Verification): Promise<string | undefined> {
   const { client, context, quorateEndpoint: endpoint } = verification;
   const { store, revision } = opened;
   if (endpoint !== undefined) {
@@ -181,7 +181,7 @@ async function onceStored(
   const { header, raftAppliedIndex } = await client.maintenance.status();
   const revision = header?.revision ?? 0;
   const isStored = ({ catalog, window }: Stored): boolean => {
-    if (catalog.history.id === earlier?.catalog.history.id && window.runMs <= earlier.window.runMs) return false;
+    if (catalog.timeline.id === earlier?.catalog.timeline.id && window.runMs <= earlier.window.runMs) return false;
     // The steps of a cluster that is watched from outside are not those of its log, and its users are in base backups.
     const isPolled = window.changes.every(({ kind }) => kind === 'polled');
     const hasUsers = [0, authRevision].includes(window.copies.at(-1)?.authRevision ?? 0);

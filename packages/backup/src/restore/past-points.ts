@@ -12,7 +12,7 @@ import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { findPointIn, listUpToHeads } from './find-point.ts';
 import type { FoundPoint, PointQuery } from './found-point.ts';
-import { type OpenMoment, openPoint } from './open-moment.ts';
+import { type OpenPoint, openPoint } from './open-point.ts';
 
 /** How long a reader waits for a restore before it is told how far it is, in milliseconds. */
 const waitMsMax = 2000;
@@ -22,7 +22,7 @@ const idleMsMax = 5 * 60_000;
 const tooManyKeys =
   'this member has too little free memory for the keys of that time: use quoratectl backup diff or recover';
 
-export interface PastMomentsOptions {
+export interface PastPointsOptions {
   readonly target: BackupTarget;
   readonly clusterId: string;
   readonly key?: EncryptionKey | undefined;
@@ -39,7 +39,7 @@ export interface PastMomentsOptions {
   readonly source?: BackupSource;
 }
 
-export type ReadableMoment = Pick<OpenMoment, 'store' | 'revision' | 'isUnconfirmed'>;
+export type ReadablePoint = Pick<OpenPoint, 'store' | 'revision' | 'isUnconfirmed'>;
 
 /** How far a restore is, in bytes of the backup. */
 export interface Opening {
@@ -51,9 +51,9 @@ export interface Opening {
  * Reads recovery points of a cluster's backups, one after the other. It keeps the last one open for a while, because
  * readers come back for the next page.
  */
-export class PastMoments {
-  readonly #options: PastMomentsOptions;
-  #opened: OpenMoment | undefined;
+export class PastPoints {
+  readonly #options: PastPointsOptions;
+  #opened: OpenPoint | undefined;
   #closing: Promise<void> | undefined;
   #opening: { readonly done: Promise<void>; progress: Opening } | undefined;
   /** Why the last restore failed, until a reader has been told. */
@@ -62,7 +62,7 @@ export class PastMoments {
   #idle: Timer | undefined;
   #isStopped = false;
 
-  constructor(options: PastMomentsOptions) {
+  constructor(options: PastPointsOptions) {
     this.#options = options;
   }
 
@@ -70,14 +70,14 @@ export class PastMoments {
    * Calls `read` with a recovery point, or returns how far its restore is. Ask again then. Rejects with BackupError,
    * for instance `unreachable`.
    */
-  async read<Result>(wanted: PointQuery, read: (point: ReadableMoment) => Promise<Result>): Promise<Result | Opening> {
+  async read<Result>(wanted: PointQuery, read: (point: ReadablePoint) => Promise<Result>): Promise<Result | Opening> {
     const known = this.#openedAt(wanted.revision);
     if (known !== undefined) return this.#use(known, read);
     const { revision, catalog, first } = await this.#find(wanted);
-    const same = this.#openedAt(revision, catalog.history.id);
+    const same = this.#openedAt(revision, catalog.timeline.id);
     if (same !== undefined) return this.#use(same, read);
-    const progress = await this.#restore({ point: pointId({ ...first, timeline: shortIdOf(catalog.history) }) });
-    const opened = this.#openedAt(revision, catalog.history.id);
+    const progress = await this.#restore({ point: pointId({ ...first, timeline: shortIdOf(catalog.timeline) }) });
+    const opened = this.#openedAt(revision, catalog.timeline.id);
     return opened === undefined ? progress : this.#use(opened, read);
   }
 
@@ -101,11 +101,11 @@ export class PastMoments {
     await this.#close();
   }
 
-  #openedAt(revision: number | undefined, timelineId = this.#opened?.historyId): OpenMoment | undefined {
-    return this.#opened?.historyId === timelineId && this.#opened?.revision === revision ? this.#opened : undefined;
+  #openedAt(revision: number | undefined, timelineId = this.#opened?.timelineId): OpenPoint | undefined {
+    return this.#opened?.timelineId === timelineId && this.#opened?.revision === revision ? this.#opened : undefined;
   }
 
-  async #use<T>(opened: OpenMoment, read: (point: ReadableMoment) => Promise<T>): Promise<T> {
+  async #use<T>(opened: OpenPoint, read: (point: ReadablePoint) => Promise<T>): Promise<T> {
     const { store, revision, isUnconfirmed = false } = opened;
     this.#readers++;
     this.#idle?.cancel();

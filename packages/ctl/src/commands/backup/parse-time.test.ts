@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { parseMoment } from './parse-moment.ts';
+import { parseTime } from './parse-time.ts';
 
 const now = Date.UTC(2027, 0, 5, 14, 7);
 
@@ -15,7 +15,7 @@ it.each([
   ['2027-01-05 14:02+01:00', Date.UTC(2027, 0, 5, 13, 2)],
   ['2027-01-05T14:02', new Date(2027, 0, 5, 14, 2).getTime()],
 ])('%s', (text, ms) => {
-  expect(parseMoment(text, now)).toBe(ms);
+  expect(parseTime(text, now)).toBe(ms);
 });
 
 it.each([
@@ -29,7 +29,7 @@ it.each([
   '5 mo ago',
   '5 minuts ago',
 ])('not "%s"', (text) => {
-  expect(() => parseMoment(text, now)).toThrow('is not a moment');
+  expect(() => parseTime(text, now)).toThrow('is not a moment');
 });
 
 it.each([
@@ -38,7 +38,7 @@ it.each([
 ])('%s is refused in Berlin, with the choices', (text, message) => {
   vi.stubEnv('TZ', 'Europe/Berlin');
   onTestFinished(() => void vi.unstubAllEnvs());
-  expect(() => parseMoment(text, now)).toThrow(message);
-  expect(parseMoment('2027-10-31T03:00', now)).toBe(Date.UTC(2027, 9, 31, 2));
-  expect(parseMoment('2027-10-31T02:30+02:00', now)).toBe(Date.UTC(2027, 9, 31, 0, 30));
+  expect(() => parseTime(text, now)).toThrow(message);
+  expect(parseTime('2027-10-31T03:00', now)).toBe(Date.UTC(2027, 9, 31, 2));
+  expect(parseTime('2027-10-31T02:30+02:00', now)).toBe(Date.UTC(2027, 9, 31, 0, 30));
 });

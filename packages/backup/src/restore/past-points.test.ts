@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { keysOf } from '../recover/key-changes.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { clusterId, compressionNow, SmallCluster } from '../testdata/small-cluster.ts';
-import { PastMoments, type ReadableMoment } from './past-moments.ts';
+import { PastPoints, type ReadablePoint } from './past-points.ts';
 
 const second = 1000;
 const all = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
 
-async function valuesOf(point: ReadableMoment): Promise<string> {
+async function valuesOf(point: ReadablePoint): Promise<string> {
   const values: string[] = [];
   for await (const { key, value } of keysOf(point, all)) values.push(`${Buffer.from(key)}=${Buffer.from(value)}`);
   return values.join(' ');
@@ -54,7 +54,7 @@ function pointsOf(
   };
   const compression = compressionNow;
   const options = { target: counting, clusterId, compression, disk, clock, folder: '/restored', requireSpace };
-  return { reads, points: new PastMoments({ ...options, ...(sharing && { sharing }) }) };
+  return { reads, points: new PastPoints({ ...options, ...(sharing && { sharing }) }) };
 }
 
 it('a recovery point stays open for further pages, and compacted ones can be read too', async () => {

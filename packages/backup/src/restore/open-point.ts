@@ -11,12 +11,12 @@ const cacheBytes = 2 * 1024 * 1024;
 const indexBytesPerKey = 160;
 
 /** A restored state, to read from. */
-export interface OpenMoment extends Doubts {
+export interface OpenPoint extends Doubts {
   readonly store: Store;
   /** The revision that was asked for. */
   readonly revision: number;
   /** The timeline that it comes from. */
-  readonly historyId: string;
+  readonly timelineId: string;
   /** The cluster whose backup it is, in hexadecimal. */
   readonly clusterId?: string;
   /** If the folder has been removed, this frees its space in steps, until `isUrgent`. */
@@ -27,18 +27,13 @@ export interface OpenMoment extends Doubts {
  * Restores a recovery point into a new folder and opens its keys. The caller removes the folder afterwards. Needs as
  * much space as the database.
  */
-export async function openMoment(
-  options: Omit<RestoreBackupOptions, 'bumpRevision' | 'markCompacted'> & { readonly clock: Clock },
-): Promise<OpenMoment> {
-  return openPoint(options);
-}
-
-/** The same for readers that need no history, or share a member's time and memory. */
-export async function openPoint(options: Parameters<typeof openMoment>[0] & ReadingOptions): Promise<OpenMoment> {
+export async function openPoint(
+  options: Omit<RestoreBackupOptions, 'bumpRevision' | 'markCompacted'> & ReadingOptions & { readonly clock: Clock },
+): Promise<OpenPoint> {
   // A reader sees the revisions as they were.
   const point = options.point === undefined ? {} : { point: options.point.replace(/\+\d+\s*$/, '') };
   const restored = await restorePoint({ ...options, ...point, isTemporary: true });
-  const { snapDirectory, revision, history: timeline, keyCount, keyBytes } = restored;
+  const { snapDirectory, revision, timeline, keyCount, keyBytes } = restored;
   const { isSuspect = false, isUnconfirmed = false, passedOver = [] } = restored;
   const { disk, clock, sharing = new Sharing({ clock }) } = options;
   options.onMemory?.(2 * cacheBytes + keyCount * indexBytesPerKey + keyBytes);
@@ -47,7 +42,7 @@ export async function openPoint(options: Parameters<typeof openMoment>[0] & Read
   const backend = new Backend({ database, clock, onFailure: () => {} });
   const store = await Store.open({ backend, clock, sharing, valueCacheBytesMax: cacheBytes });
   const doubts = { isSuspect, isUnconfirmed, passedOver };
-  const facts = { store, revision, historyId: timeline.id, clusterId: timeline.clusterId, ...doubts };
+  const facts = { store, revision, timelineId: timeline.id, clusterId: timeline.clusterId, ...doubts };
   return {
     ...facts,
     async close(isUrgent) {

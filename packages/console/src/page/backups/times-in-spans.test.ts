@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { gapAround, sharesOf, toTimeField } from './moments-in-spans.ts';
+import { gapAround, sharesOf, toTimeField } from './times-in-spans.ts';
 
 const spans = [
   { fromMs: 100, toMs: 200 },
   { fromMs: 300, toMs: 500 },
 ];
 
-it('a moment without a backup leads to the nearest ones', () => {
+it('a time without a backup leads to the nearest ones', () => {
   expect(gapAround(spans, 200)).toBeUndefined();
   expect(gapAround(spans, 250)).toEqual([200, 300]);
   expect(gapAround(spans, 50)).toEqual([100]);

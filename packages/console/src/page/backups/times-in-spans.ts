@@ -1,6 +1,6 @@
 import type { RecoveryWindow } from './backups.ts';
 
-/** The moments before and after a gap; `undefined` if the moment itself can be restored. */
+/** The times before and after a gap; `undefined` if the time itself can be restored. */
 export function gapAround(spans: readonly RecoveryWindow[], atMs: number): readonly number[] | undefined {
   if (spans.some(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs)) return undefined;
   const before = spans.findLast(({ toMs }) => toMs < atMs);

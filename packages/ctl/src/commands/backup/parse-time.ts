@@ -9,7 +9,7 @@ const unitMs: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_
 const ago = /^(\d+) ?(s(?:ec(?:ond)?s?)?|m(?:in(?:ute)?s?)?|h(?:(?:ou)?rs?)?|d(?:ays?)?|w(?:eeks?)?) ago$/i;
 
 /** Parses a time, such as `2027-01-05T14:02` in the machine's time zone, or `5 minutes ago`. */
-export function parseMoment(text: string, nowMs: number): number {
+export function parseTime(text: string, nowMs: number): number {
   const [, count, unit = ''] = ago.exec(text.trim()) ?? [];
   if (count !== undefined) return nowMs - Number(count) * (unitMs[unit.charAt(0).toLowerCase()] ?? 0);
   const [, year, month, day] = /^(\d{4})-(\d\d)-(\d\d)/.exec(text.trim()) ?? [];

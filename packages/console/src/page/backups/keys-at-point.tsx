@@ -4,13 +4,13 @@ import { formatBytes, formatCount, plural } from '../parts/format.ts';
 import { Empty, Loading, Problem } from '../parts/parts.tsx';
 import { mayWrite } from '../users/own-rights.ts';
 import { type KeyRange, searchFor } from '../users/readable-ranges.ts';
-import { type EntryPage, listChanges, listKeys, type Moment, opening, refusalIn } from './backups.ts';
+import { type EntryPage, listChanges, listKeys, opening, type Point, refusalIn } from './backups.ts';
 import { EntryList } from './entry-list.tsx';
 import { morePages } from './more-pages.ts';
 import { RecoverDialog } from './recover-dialog.tsx';
-import { formatMoment } from './time-line.tsx';
+import { formatDateTime } from './time-line.tsx';
 
-interface KeysAtMomentProps {
+interface KeysAtPointProps {
   readonly atMs: number;
   readonly range: KeyRange;
   /** Whether to list only the keys that are different today. */
@@ -18,8 +18,8 @@ interface KeysAtMomentProps {
   readonly onChoose: (atMs: number) => void;
 }
 
-/** Lists the keys of a moment, and recovers those that the user picks. */
-export function KeysAtMoment({ atMs, range, onlyChanges, onChoose }: KeysAtMomentProps) {
+/** Lists the keys of a recovery point, and recovers those that the user picks. */
+export function KeysAtPoint({ atMs, range, onlyChanges, onChoose }: KeysAtPointProps) {
   const list = onlyChanges ? listChanges : listKeys;
   const [pages, setPages] = useState<readonly EntryPage[]>([]);
   const [isLoading, setLoading] = useState(true);
@@ -51,7 +51,7 @@ export function KeysAtMoment({ atMs, range, onlyChanges, onChoose }: KeysAtMomen
     return () => running.current?.abort();
   }, []);
   const revision = pages[0]?.revision ?? '0';
-  const moment: Moment = { revision };
+  const point: Point = { revision };
   const entries = pages.flatMap((page) => page.entries);
   const isPart = isLoading || pages.at(-1)?.next !== undefined;
   const keys = picked.size > 0 ? [...picked.values()].map((key) => ({ key })) : [range];
@@ -90,7 +90,7 @@ export function KeysAtMoment({ atMs, range, onlyChanges, onChoose }: KeysAtMomen
               </button>
             )}
           </div>
-          <EntryList moment={moment} entries={entries} picked={picked} onPick={setPicked} />
+          <EntryList point={point} entries={entries} picked={picked} onPick={setPicked} />
         </>
       )}
       {error && !refusal && <Problem error={error} onRetry={() => load(pages)} />}
@@ -99,7 +99,7 @@ export function KeysAtMoment({ atMs, range, onlyChanges, onChoose }: KeysAtMomen
           <span>This time cannot be restored: {refusal.problem}. The nearest recovery points are</span>
           {refusal.nearest.map((each) => (
             <button key={each.atMs} type="button" onClick={() => onChoose(each.atMs)}>
-              {formatMoment(each.atMs)}, revision {formatCount(each.revision)}
+              {formatDateTime(each.atMs)}, revision {formatCount(each.revision)}
             </button>
           ))}
         </div>
@@ -112,12 +112,12 @@ export function KeysAtMoment({ atMs, range, onlyChanges, onChoose }: KeysAtMomen
           </button>
         </p>
       )}
-      {isRecovering && <RecoverDialog moment={moment} keys={keys} onClose={() => setRecovering(false)} onDone={done} />}
+      {isRecovering && <RecoverDialog point={point} keys={keys} onClose={() => setRecovering(false)} onDone={done} />}
     </section>
   );
 }
 
-/** Says how far the member is with restoring the moment. */
+/** Says how far the member is with restoring the recovery point. */
 function Opening() {
   if (opening.value === undefined) return <Loading what="the keys" />;
   const { doneBytes, totalBytes } = opening.value;

@@ -3,7 +3,7 @@ import { KeyValue, PutRequest, RangeRequest, RecoveryAction, type TxnRequest, Tx
 import { expect, it } from 'vitest';
 import { SmallCluster } from '../testdata/small-cluster.ts';
 import { keyChanges, keysOf } from './key-changes.ts';
-import { Recovery } from './recovery.ts';
+import { RecoveryPlan } from './recovery-plan.ts';
 import type { RunningCluster } from './running-cluster.ts';
 
 const bytes = (text: string) => Buffer.from(text);
@@ -38,7 +38,7 @@ async function fakeCluster(values: Readonly<Record<string, string>> = {}) {
       const [found] = store.range(RangeRequest.create({ key })).kvs;
       return found && KeyValue.decode(found);
     },
-    leases: async () => [7n],
+    hasLease: async (id) => id === 7n,
     txn: async (request) => {
       transactions.push(request);
       expect(opsOf(request)).toBeLessThanOrEqual(128);
@@ -54,11 +54,20 @@ async function fakeCluster(values: Readonly<Record<string, string>> = {}) {
   return { cluster, transactions, store, put, valuesNow };
 }
 
-async function plan(cluster: RunningCluster, overwrites: boolean, before: KeyValue[], withoutLeases = false) {
-  const recovery = await Recovery.begin(cluster, overwrites, withoutLeases);
-  const range = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
-  for await (const change of keyChanges(each(before), cluster.keys(range))) recovery.add(change);
-  return recovery;
+function plan(cluster: RunningCluster, overwrites: boolean, before: KeyValue[], withoutLeases = false) {
+  const changes = keyChanges(each(before), cluster.keys({ key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) }));
+  return RecoveryPlan.of(cluster, changes, { overwrites, withoutLeases }, () => true);
+}
+
+async function write(recovery: RecoveryPlan): Promise<{ written: number; revision: number }> {
+  let written = 0;
+  const { revision, error } = await recovery.write({
+    onWritten: ({ length }) => {
+      written += length;
+    },
+  });
+  expect(error).toBeUndefined();
+  return { written, revision };
 }
 
 it('deleted keys come back, and changed ones only if asked for', async () => {
@@ -66,19 +75,19 @@ it('deleted keys come back, and changed ones only if asked for', async () => {
   const { PutBack, Overwrite, Keep, KeepCreated, LeaseEnded } = RecoveryAction;
   const { cluster, valuesNow } = await fakeCluster({ b: '2', e: '1', f: '1' });
   const careful = await plan(cluster, false, before);
-  expect(careful.plan.map(({ action }) => action)).toEqual([PutBack, Keep, PutBack, LeaseEnded, KeepCreated]);
-  expect(await careful.write()).toMatchObject({ written: 2 });
+  expect(careful.keys.map(({ action }) => action)).toEqual([PutBack, Keep, PutBack, LeaseEnded, KeepCreated]);
+  expect(await write(careful)).toMatchObject({ written: 2 });
   expect(await valuesNow()).toEqual({ a: '1', b: '2', c: '1', e: '1', f: '1' });
   const recovery = await plan(cluster, true, before);
-  expect(recovery.plan.map(({ action }) => action)).toEqual([Overwrite, LeaseEnded, KeepCreated]);
-  expect(await recovery.write()).toMatchObject({ written: 1 });
+  expect(recovery.keys.map(({ action }) => action)).toEqual([Overwrite, LeaseEnded, KeepCreated]);
+  expect(await write(recovery)).toMatchObject({ written: 1 });
   expect(await valuesNow()).toEqual({ a: '1', b: '1', c: '1', e: '1', f: '1' });
 });
 
 it('keys whose lease has ended come back without one if asked for', async () => {
   const { cluster } = await fakeCluster();
   const recovery = await plan(cluster, false, keys({ a: '1' }, 8n), true);
-  expect(await recovery.write()).toMatchObject({ written: 1 });
+  expect(await write(recovery)).toMatchObject({ written: 1 });
   expect(await cluster.get(bytes('a'))).toMatchObject({ lease: 0n });
 });
 
@@ -88,7 +97,7 @@ it('many keys come back in one revision, except beside those that were changed',
   const recovery = await plan(cluster, false, many);
   put('key-1399', 'of somebody else');
   const { revision } = store;
-  expect(await recovery.write()).toEqual({ written: 399, revision: revision + 2 });
+  expect(await write(recovery)).toEqual({ written: 399, revision: revision + 2 });
   // All but the group of the changed key came at once.
   expect(store.keyAt('key-1000', revision + 1)).toBeDefined();
   expect(store.keyAt('key-1398', revision + 1)).toBeUndefined();
@@ -97,7 +106,7 @@ it('many keys come back in one revision, except beside those that were changed',
   expect(values['key-1399']).toBe('of somebody else');
   expect(transactions).toHaveLength(2);
   const large = keys({ a: 'x'.repeat(700_000), b: 'x'.repeat(700_000) });
-  await (await plan(cluster, false, large)).write();
+  await write(await plan(cluster, false, large));
   expect(transactions).toHaveLength(4);
 });
 
@@ -116,7 +125,7 @@ it('Kubernetes objects are written after their namespace and their owners', asyn
     '/registry/y/a': object('Circle', 'y', 'x'),
   });
   const { cluster, transactions } = await fakeCluster();
-  await (await plan(cluster, false, before)).write();
+  await write(await plan(cluster, false, before));
   const order = transactions.flatMap(({ compare }) => compare.map(({ key }) => `${Buffer.from(key)}`.split('/')[2]));
   expect(order).toEqual(['namespaces', 'controllers', 'replicasets', 'pods', 'endpoints', 'x', 'y']);
 });
@@ -127,7 +136,7 @@ it('no two Kubernetes objects of a kind come back in the same revision', async (
   const pods = Object.fromEntries([1, 2, 3].map((n) => [`/registry/pods/shop/${n}`, object('Pod', `${n}`)]));
   const secrets = Object.fromEntries([1, 2].map((n) => [`/registry/secrets/shop/${n}`, `k8s:enc:aescbc:v1:key1:${n}`]));
   const { cluster, store } = await fakeCluster();
-  expect(await (await plan(cluster, false, keys({ ...pods, ...secrets }))).write()).toMatchObject({ written: 5 });
+  expect(await write(await plan(cluster, false, keys({ ...pods, ...secrets })))).toMatchObject({ written: 5 });
   const range = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
   const revisions = new Map<string, number[]>();
   for await (const { key, modRevision } of keysOf({ store, revision: store.revision }, range)) {
