@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import type { TxnResult } from './result/results.ts';
 import type { Store } from './store/store.ts';
 import { compare, keysOf, put, range, remove, txn } from './testdata/requests.ts';
-import { openTestStore, settle, type TestStore } from './testdata/test-store.ts';
+import { openTestStore, settle, type TestStore, written } from './testdata/test-store.ts';
 
 /** The requests that the Kubernetes API server makes of a store. */
 let opened: TestStore;
@@ -15,7 +15,7 @@ beforeEach(async () => {
 const pod = (number: number) => `/registry/pods/default/pod-${String(number).padStart(4, '0')}`;
 
 const create = (key: string, value: string, lease = 0n): TxnResult =>
-  store.txn(txn([compare(key, 'mod', '=', 0)], [put(key, value, { lease })], [range(key)]));
+  written(store.writeTxnSliced(txn([compare(key, 'mod', '=', 0)], [put(key, value, { lease })], [range(key)])));
 
 it('a list in pages of 500 at one revision is consistent despite concurrent changes', async () => {
   for (let i = 0; i < 1_750; i++) create(pod(i), `${i}`);
@@ -29,7 +29,7 @@ it('a list in pages of 500 at one revision is consistent despite concurrent chan
   const remaining: number[] = [];
   while (page.more) {
     store.put(put(pod(2_000 + listed.length), 'created meanwhile'));
-    store.deleteRange(remove(pod(listed.length + 1)));
+    written(store.deleteRangeSliced(remove(pod(listed.length + 1))));
     const next = `${listed.at(-1)}\0`;
     page = await settle(opened.clock, Promise.resolve(store.rangeSliced(range(next, end, { limit: 500, revision }))));
     remaining.push(page.count);
@@ -46,6 +46,6 @@ it('many events share one lease and expire together', () => {
   const keys = opened.leases.take(7n) as string[];
   expect(keys).toHaveLength(1_000);
   const before = store.revision;
-  expect(store.deleteKeys(keys)).toBe(before + 1);
+  expect(written(store.deleteKeysSliced(keys))).toBe(before + 1);
   expect(store.range(range('/registry/events/', '/registry/events0')).count).toBe(0);
 });

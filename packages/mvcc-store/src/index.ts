@@ -20,7 +20,7 @@ export type {
   StreamedResult,
   TxnResult,
 } from './result/results.ts';
-export { Store } from './store/store.ts';
+export { type ReadOptions, Store, type StreamOptions } from './store/store.ts';
 export type { StoreCounters } from './store/store-counters.ts';
 export type { StoreOptions } from './store/store-options.ts';
 export { StoreError, type StoreErrorCode } from './store-error.ts';

@@ -4,7 +4,7 @@ import { type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
 import { expect, it, vi } from 'vitest';
 import { Listener } from './testdata/listener.ts';
 import { put, range } from './testdata/requests.ts';
-import { openTestStore, settle } from './testdata/test-store.ts';
+import { openTestStore, settle, written } from './testdata/test-store.ts';
 import { WatchHub } from './watch/watch-hub.ts';
 
 const keys = 5_000;
@@ -67,7 +67,9 @@ it.each([
 ])('the previous values of %i deleted keys have the file read ahead %i time(s)', async (count, times) => {
   const { store, clock } = await openOnSlowDisk('x'.repeat(200));
   const fetch = vi.spyOn(store.backend, 'fetch');
-  const startRevision = store.deleteKeys(Array.from({ length: count }, (_, i) => `key${(i * 2_311) % keys}`));
+  const startRevision = written(
+    store.deleteKeysSliced(Array.from({ length: count }, (_, i) => `key${(i * 2_311) % keys}`)),
+  );
   const hub = new WatchHub({ store, clock });
   new Listener(hub).watch(1, 'key', 'kez', { startRevision, prevKv: true });
   await clock.runUntil(() => hub.counts.slowWatchers === 0, 60_000);

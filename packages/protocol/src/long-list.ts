@@ -18,7 +18,7 @@ export function* encodeLongList<Field extends string, Message extends Record<Fie
   type: MessageType<Message>,
   message: Message,
   field: Field,
-): Generator<void, Uint8Array[]> {
+): Generator<undefined, Uint8Array[]> {
   const items = message[field];
   const parts = [type.encode({ ...message, [field]: items.slice(0, sliceItems) })];
   for (let start = sliceItems; start < items.length; start += sliceItems) {
@@ -33,7 +33,7 @@ export function* decodeLongList<Field extends string, Message extends Record<Fie
   type: MessageType<Message>,
   bytes: Uint8Array,
   field: Field,
-): Generator<void, Message> {
+): Generator<undefined, Message> {
   let end = sliceEnd(bytes, 0);
   const message = type.decode(bytes.subarray(0, end));
   while (end < bytes.length) {

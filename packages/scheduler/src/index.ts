@@ -5,7 +5,7 @@ export { bytesAllowed, type Limit, limits, type MemoryLimit } from './limits.ts'
 export type { Pace, PaceOptions } from './pace.ts';
 export { HeldBytes, Reads } from './reads.ts';
 export { Sharing, type SharingOptions } from './sharing.ts';
-export { allAtOnce, type Slices } from './sliced-work.ts';
+export { allAtOnce, type Computation, type Pause, SlicedWork, type Slices } from './sliced-work.ts';
 export type { Task } from './task.ts';
 export { Turns } from './turns.ts';
 export type { Reader, UnreadAnswers } from './unread-answers.ts';

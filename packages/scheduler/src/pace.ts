@@ -1,6 +1,6 @@
 import type { Clock } from '@quorate/ports';
 import { limits } from './limits.ts';
-import { type Slices, sliceMsMin } from './sliced-work.ts';
+import { SlicedWork, type Slices, sliceMsMin } from './sliced-work.ts';
 
 /** Counted for each look at the clock, so that upkeep pauses even in a simulation, where time stands still. */
 const lookMs = 0.02;
@@ -61,27 +61,16 @@ export class Pace {
 
   /** Runs work that is divided into slices of about a millisecond, with pauses, and resolves with its result. */
   async run<Result>(slices: Slices<Result>): Promise<Result> {
+    const work = new SlicedWork(slices);
     try {
-      let slice = slices.next();
-      while (slice.done !== true) {
+      while (!work.step()) {
         this.#countedMs += sliceMsMin;
         if (this.isOver) await this.pause();
-        slice = await afterWait(slices, slice.value);
+        await work.wait;
       }
-      return slice.value;
+      return work.result;
     } finally {
-      // Releases what it holds if it did not end by itself.
-      slices.return(undefined as Result);
+      work.cancel();
     }
   }
-}
-
-/** The next slice, once what the work waits for is settled. */
-async function afterWait<Result>(slices: Slices<Result>, wait: unknown): Promise<IteratorResult<unknown, Result>> {
-  try {
-    await wait;
-  } catch (error) {
-    return slices.throw(error);
-  }
-  return slices.next();
 }

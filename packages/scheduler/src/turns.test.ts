@@ -86,7 +86,7 @@ it('long work runs in slices, waits where it says so, and passes on errors in bo
     } catch (error) {
       seen.push((error as Error).message);
     }
-    yield new Promise((resolve) => clock.setTimer(10, () => resolve(seen.push('waited'))));
+    yield new Promise<void>((resolve) => clock.setTimer(10, () => resolve(void seen.push('waited'))));
     throw new Error('of the work');
   }
   const running = expect(turns.run(new Account(), long())).rejects.toThrow('of the work');
@@ -156,7 +156,7 @@ it('upkeep with short turns takes longer ones while others do', async () => {
 it('a slice that takes long waits behind short work', () => {
   const loop = new Loop();
   function* convert() {
-    yield 100;
+    yield { expectedMs: 100 };
     loop.work('c', 50);
   }
   loop.turns.offer(loop.client('a', 1, 15));
@@ -172,7 +172,7 @@ it('what short work began gets on its way before expensive work', async () => {
   const turns = new Turns({ monotonicMs: () => 0, nextTurn: setImmediate });
   const slow = () => turns.run(new Account(), slices());
   function* slices() {
-    yield 100;
+    yield { expectedMs: 100 };
     order.push('expensive');
   }
   const done = slow();

@@ -1,5 +1,6 @@
 import type { Clock } from '@quorate/ports';
 import { type Account, periodMs } from './account.ts';
+import { ClientWork } from './client-work.ts';
 import { limits } from './limits.ts';
 import { Pace, type PaceOptions } from './pace.ts';
 import { SlicedWork, type Slices } from './sliced-work.ts';
@@ -79,18 +80,21 @@ export class Turns {
     slices: Slices<Result>,
     requireWanted: () => void = alwaysWanted,
   ): Result | Promise<Result> {
-    const work = new SlicedWork(account, slices, requireWanted, this.#resume);
+    const work = new ClientWork(account, slices, requireWanted, this.#resume);
     this.#readClock();
-    if (this.#hasTimeFor(work)) {
-      const hasMore = this.#step(work);
-      this.#schedule();
-      if (work.isDone) return work.result();
-      if (hasMore) this.#enqueue(work);
-    } else {
-      this.#enqueue(work);
+    try {
+      if (!this.#hasTimeFor(work) || this.#step(work)) this.#enqueue(work);
+    } finally {
       this.#schedule();
     }
-    return work.promise();
+    return work.outcome();
+  }
+
+  /** Runs work that every client waits for: one slice at once, and one in each later turn, like {@link urgent}. */
+  async runUrgently<Result>(slices: Slices<Result>): Promise<Result> {
+    const work = new SlicedWork(slices);
+    while (!work.step()) await (work.wait ?? new Promise<void>((resume) => this.urgent(resume)));
+    return work.result;
   }
 
   /** For long upkeep, such as a compaction: tells when to pause, and waits for its next turn. */
@@ -109,11 +113,6 @@ export class Turns {
   urgent(callback: () => void): void {
     this.#urgent.push(callback);
     this.#schedule();
-  }
-
-  /** Resolves in the next turn, like {@link urgent}. */
-  next(): Promise<void> {
-    return new Promise((resolve) => this.urgent(resolve));
   }
 
   readonly #resume = (task: Task): void => this.offer(task);

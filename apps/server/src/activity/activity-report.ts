@@ -7,7 +7,7 @@ import type {
   ActivityStatusResponse,
 } from '@quorate/protocol';
 import { prefixLength, weightOf } from '@quorate/protocol/conventions';
-import type { Slices } from '@quorate/scheduler';
+import type { Computation } from '@quorate/scheduler';
 import type { Activity } from './activity.ts';
 import { ClientSums, largest, loadOf, sliceLength } from './client-sums.ts';
 import { clientOf, type MeteredConnection } from './client-table.ts';
@@ -27,7 +27,7 @@ export type ActivityReport = Omit<ActivityStatusResponse, 'header' | 'name'>;
 type Connections = Map<MeteredConnection, Load>;
 
 /** Adds up the last two periods, and looks at the watches that are open. */
-export function* activityReport(activity: Activity): Slices<ActivityReport> {
+export function* activityReport(activity: Activity): Computation<ActivityReport> {
   const periods = [activity.previous, activity.current];
   const windowMs = Math.max(1, Math.round(activity.windowMs));
   const prefixes = busiestPrefixes(
@@ -67,7 +67,7 @@ export function pastReport({ clock, history }: Activity, agoMs: number, untilNow
   };
 }
 
-function* holdersOf(activity: Activity, connections: Connections): Slices<ActivityHolder[]> {
+function* holdersOf(activity: Activity, connections: Connections): Computation<ActivityHolder[]> {
   const none = { leases: 0, emptyLeases: 0, watches: 0 };
   const byConnection = new Map<ActivityCaller, typeof none>();
   const countsOf = (caller: ActivityCaller) => {
@@ -98,7 +98,7 @@ function* holdersOf(activity: Activity, connections: Connections): Slices<Activi
   return largest(holders.values(), entriesMax, ({ leases, emptyLeases, watches }) => leases + emptyLeases + watches);
 }
 
-function* addWatches(activity: Activity, connections: Connections): Slices<ActivityLag[]> {
+function* addWatches(activity: Activity, connections: Connections): Computation<ActivityLag[]> {
   const lagging: ActivityLag[] = [];
   let handled = 0;
   for (const [call, source] of [...activity.watchStreams]) {

@@ -1,5 +1,5 @@
 import type { ActivityClient } from '@quorate/protocol';
-import type { Slices } from '@quorate/scheduler';
+import type { Computation } from '@quorate/scheduler';
 import { type ClientLoad, type ClientTable, clientOf, type MeteredConnection } from './client-table.ts';
 import { Load } from './load.ts';
 
@@ -36,7 +36,7 @@ export class ClientSums {
     }
   }
 
-  *addConnections(connections: ReadonlyMap<MeteredConnection, Load>): Slices<void> {
+  *addConnections(connections: ReadonlyMap<MeteredConnection, Load>): Computation<void> {
     let handled = 0;
     for (const [{ caller }, load] of connections) {
       this.total.add(load);

@@ -1,6 +1,6 @@
 import { knob } from '@quorate/ports';
 import type { ActivityCaller, ActivityRevokeRequest } from '@quorate/protocol';
-import type { Slices } from '@quorate/scheduler';
+import type { Computation } from '@quorate/scheduler';
 import { clientOf } from './client-table.ts';
 
 /** Leases whose clients are remembered, in about 20 MB. Further ones are anonymous until some have ended. */
@@ -51,7 +51,7 @@ export class LeaseHolders {
   }
 
   /** Visits the leases that exist. */
-  *each(visit: (caller: ActivityCaller, isEmpty: boolean, id: bigint, atMs: number) => void): Slices<void> {
+  *each(visit: (caller: ActivityCaller, isEmpty: boolean, id: bigint, atMs: number) => void): Computation<void> {
     let handled = 0;
     for (const [id, { caller, atMs }] of this.#grants) {
       const keys = this.#keyCount(id);
@@ -61,7 +61,7 @@ export class LeaseHolders {
   }
 
   /** The leases without keys that a request chooses. */
-  *chosenBy({ client, caller: wanted }: ActivityRevokeRequest, nowMs: number): Slices<bigint[]> {
+  *chosenBy({ client, caller: wanted }: ActivityRevokeRequest, nowMs: number): Computation<bigint[]> {
     const ids: bigint[] = [];
     yield* this.each((caller, isEmpty, id, atMs) => {
       if (!isEmpty || nowMs - atMs < revokedAgeMsMin) return;

@@ -47,14 +47,11 @@ export class KeyRead implements Work<Request, Read> {
     const { account } = call.peer;
     const { member, times } = this.#reader;
     const { store } = member.state;
-    const isAbandoned = () => call.cancelled;
-    if (!('key' in request)) {
-      if (this.#responder.stream) return store.readTxnStreamed(request, headerOf(member), isAbandoned, account);
-      return store.readTxnSliced(request, isAbandoned, account, true);
-    }
+    const header = this.#responder.stream && headerOf(member);
+    const options = { isAbandoned: () => call.cancelled, account, packs: true, header };
+    if (!('key' in request)) return store.readTxnSliced(request, options);
     this.#readMs = times.start();
-    if (this.#responder.stream) return store.rangeStreamed(request, headerOf(member), isAbandoned, account);
-    return store.rangeSliced(request, isAbandoned, account, true);
+    return store.rangeSliced(request, options);
   }
 
   applied(result: Read): void {

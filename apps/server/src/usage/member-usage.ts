@@ -58,7 +58,7 @@ export class MemberUsage {
     const mark = this.#marks.findLast(({ revision }) => revision < store.compactRevision) ?? this.#marks[0];
     const growthSince = mark && Math.max(mark.revision, store.compactRevision);
     const growthMs = mark === undefined ? 0 : Math.ceil(this.#clock.monotonicMs() - mark.atMs);
-    return { ...(await store.usage({ ...query, growthSince }, isAbandoned, account)), growthMs };
+    return { ...(await store.usage({ ...query, growthSince }, { isAbandoned, account })), growthMs };
   }
 
   /** The quotas of prefixes, each with the refusals that it may still be causing: recent, and since it last shrank. */

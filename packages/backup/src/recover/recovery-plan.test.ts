@@ -1,5 +1,7 @@
+import type { TxnResult } from '@quorate/mvcc-store';
 import { encodeTxnResponse } from '@quorate/mvcc-store/responses';
 import { KeyValue, PutRequest, RangeRequest, RecoveryAction, type TxnRequest, TxnResponse } from '@quorate/protocol';
+import { allAtOnce, type Computation } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { SmallCluster } from '../testdata/small-cluster.ts';
 import { keyChanges, keysOf } from './key-changes.ts';
@@ -43,7 +45,9 @@ async function fakeCluster(values: Readonly<Record<string, string>> = {}) {
       transactions.push(request);
       expect(opsOf(request)).toBeLessThanOrEqual(128);
       const header = { clusterId: 0n, memberId: 0n, raftTerm: 1 };
-      return TxnResponse.decode(encodeTxnResponse(header, store.txn(request)) as Uint8Array);
+      return TxnResponse.decode(
+        encodeTxnResponse(header, allAtOnce(store.writeTxnSliced(request) as Computation<TxnResult>)) as Uint8Array,
+      );
     },
   };
   const valuesNow = async () => {

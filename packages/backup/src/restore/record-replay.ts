@@ -1,6 +1,7 @@
 import type { WriteBucket } from '@quorate/bbolt';
 import { keyOf } from '@quorate/mvcc-store/structures';
 import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol/conventions';
+import type { Computation } from '@quorate/scheduler';
 import { BackupError } from '../backup-error.ts';
 import type { RecordBatch } from './base-records.ts';
 import type { BatchedWrites } from './batched-writes.ts';
@@ -32,7 +33,7 @@ export class RecordReplay {
   }
 
   /** Visits the next records of the base backup, and drops those after its revision. */
-  *visitBase(writes: BatchedWrites, { records }: RecordBatch): Generator<void> {
+  *visitBase(writes: BatchedWrites, { records }: RecordBatch): Computation<void> {
     for (const [record, key] of records) {
       if (mainOf(record) > this.#last.main) writes.keys.delete(record);
       else this.#supersede(writes.keys, record, key);

@@ -8,7 +8,7 @@ import {
   revisionKey,
   scheduledCompactionKey,
 } from '@quorate/protocol/conventions';
-import type { Pace } from '@quorate/scheduler';
+import type { Computation, Pace } from '@quorate/scheduler';
 import { BackupError, DamagedObjectError } from '../backup-error.ts';
 import { isFormat1 } from '../catalog/names.ts';
 import { isBefore, laterOf, type Position } from '../catalog/position.ts';
@@ -65,7 +65,7 @@ export async function replay(database: Database, options: ReplayOptions): Promis
   const state = new StateReplay(writes, base.position, last);
   const format1 = isFormat1(found.catalog.timeline) ? new Format1StateReplay() : undefined;
   let isOver = false;
-  function* applyBlock(block: Uint8Array): Generator<void> {
+  function* applyBlock(block: Uint8Array): Computation<void> {
     for (const entry of readEntries(block)) {
       if (entry.kind === entryKind.record) {
         if (mainOf(entry.key) <= last.revision) records.add(writes.keys, entry.key, entry.value);
@@ -144,7 +144,7 @@ function isWithin(position: Position, { end, isClosed }: StateGap): boolean {
 }
 
 /** A key whose lease does not exist would never expire. */
-function* addMissingLeases(writes: BatchedWrites, { latest }: RecordReplay, state: StateReplay): Generator<void> {
+function* addMissingLeases(writes: BatchedWrites, { latest }: RecordReplay, state: StateReplay): Computation<void> {
   for (const { main, sub } of latest) {
     yield;
     const leases = writes.transaction.createBucketIfMissing('lease');

@@ -1,4 +1,5 @@
 import { keyBytes, keyText } from '@quorate/mvcc-store/structures';
+import type { Computation } from '@quorate/scheduler';
 import { isBefore, laterOf, type Position } from '../catalog/position.ts';
 import { type BackupEntry, entryKind, readNumber } from '../object/entry.ts';
 import type { BatchedWrites } from './batched-writes.ts';
@@ -24,7 +25,7 @@ export class StateReplay {
     this.#last = last;
   }
 
-  *apply({ kind, key, value }: BackupEntry): Generator<void> {
+  *apply({ kind, key, value }: BackupEntry): Computation<void> {
     if (kind === entryKind.position || kind === entryKind.bucket) yield* this.#removeUnlisted();
     if (kind === entryKind.position) this.#position = { revision: readNumber(key, 0), step: readNumber(key, 8) };
     if (kind === entryKind.bucket) this.#bucket = keyText(key);
@@ -45,13 +46,13 @@ export class StateReplay {
   }
 
   /** All entries of a segment have come. */
-  *endSegment(end: Position): Generator<void> {
+  *endSegment(end: Position): Computation<void> {
     yield* this.#removeUnlisted();
     this.#reached = laterOf(this.#reached, end);
   }
 
   /** A cursor does not outlive its transaction, so each step seeks again. */
-  *#collectUnlisted(): Generator<void> {
+  *#collectUnlisted(): Computation<void> {
     for (let from = ''; ; yield) {
       const cursor = this.#writes.transaction.bucket(this.#bucket)?.cursor();
       if (!cursor?.seek(keyBytes(from))) return;
@@ -60,7 +61,7 @@ export class StateReplay {
     }
   }
 
-  *#removeUnlisted(): Generator<void> {
+  *#removeUnlisted(): Computation<void> {
     if (this.#unlisted.size === 0) return;
     for (const key of this.#unlisted) yield void this.#writes.transaction.bucket(this.#bucket)?.delete(keyBytes(key));
     this.#unlisted = new Set();

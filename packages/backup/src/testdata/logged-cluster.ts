@@ -2,7 +2,7 @@ import { Database } from '@quorate/bbolt';
 import { Backend, Store } from '@quorate/mvcc-store';
 import { silentLogger } from '@quorate/ports';
 import { DeleteRangeRequest, KeyValue, PutRequest, RangeRequest } from '@quorate/protocol';
-import { Sharing } from '@quorate/scheduler';
+import { Sharing, allAtOnce, type Computation } from '@quorate/scheduler';
 import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import { type RestoreBackupOptions, restoreBackup } from '../restore/restore-backup.ts';
 import { type AppliedLog, DatabaseSource, type Peers } from '../source/database-source.ts';
@@ -74,7 +74,7 @@ export class LoggedCluster implements AppliedLog {
   }
 
   delete(key: string): void {
-    this.#apply(() => this.store.deleteRange(DeleteRangeRequest.create({ key: Buffer.from(key) })));
+    this.#apply(() => allAtOnce(this.store.deleteRangeSliced(DeleteRangeRequest.create({ key: Buffer.from(key) })) as Computation<unknown>));
   }
 
   compact(revision: number = this.store.revision): void {

@@ -3,7 +3,7 @@ import { Database } from '@quorate/bbolt';
 import { Backend, Store } from '@quorate/mvcc-store';
 import { silentLogger } from '@quorate/ports';
 import { CompactionRequest, DeleteRangeRequest, PutRequest } from '@quorate/protocol';
-import { Sharing } from '@quorate/scheduler';
+import { Sharing, allAtOnce, type Computation } from '@quorate/scheduler';
 import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import type { EncryptionKey } from '../object/encryption-key.ts';
 import type { PointQuery } from '../restore/found-point.ts';
@@ -59,7 +59,7 @@ export class SmallCluster {
   }
 
   delete(key: string): void {
-    this.store.deleteRange(DeleteRangeRequest.create({ key: Buffer.from(key) }));
+    allAtOnce(this.store.deleteRangeSliced(DeleteRangeRequest.create({ key: Buffer.from(key) })) as Computation<unknown>);
   }
 
   hash(): Promise<string> {

@@ -102,7 +102,7 @@ function requireWanted(call: Call): void {
 }
 
 function* inOneSlice<Result>(work: () => Result, expectedMs: number): Slices<Result> {
-  if (expectedMs > 1) yield expectedMs;
+  if (expectedMs > 1) yield { expectedMs };
   return work();
 }
 

@@ -1,5 +1,5 @@
 import { type AnyMessageCodec, type FieldDescriptor, recursionLimit } from '@quorate/protocol';
-import { allAtOnce, type Slices } from '@quorate/scheduler';
+import { allAtOnce, type Computation } from '@quorate/scheduler';
 import { tooDeepText } from '../status/rpc-error.ts';
 
 /** The JSON does not describe a valid message. `message` names the field and the problem. */
@@ -109,7 +109,7 @@ export function* fromJsonInSlices(
   json: unknown,
   depth = 0,
   done = { values: 0 },
-): Slices<object> {
+): Computation<object> {
   if (depth > recursionLimit) throw new JsonMappingError(tooDeepText);
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
     throw new JsonMappingError(`${codec.typeName} must be a JSON object, not ${shown(json)}`);

@@ -49,8 +49,8 @@ export class RaftWork implements RaftLoopDelegate {
   }
 
   roomToApply(entries: readonly Entry[]): Promise<void> | undefined {
-    const { state } = this.#parts;
-    return state.watchHub.room() ?? state.roomForChanges() ?? this.#records.fetch(entries);
+    const { state, applier } = this.#parts;
+    return state.watchHub.room() ?? state.roomForChanges() ?? applier.wait ?? this.#records.fetch(entries);
   }
 
   readState(context: Uint8Array, index: number): void {

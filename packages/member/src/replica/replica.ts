@@ -396,7 +396,7 @@ export abstract class Replica {
     leadership.stop();
     this.#parts.succession.stop();
     await loop.stop();
-    if (!this.hasFailed) applier.finish();
+    if (!this.hasFailed) await applier.finish();
     writes.stop();
     for (const reads of readQueues) reads.stop();
     await transport.stop();

@@ -5,7 +5,7 @@ import { readCompactMarks } from '@quorate/protocol/conventions';
 import type { Turns } from '@quorate/scheduler';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { keysOf, put, range, remove, show, txn } from '../testdata/requests.ts';
-import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { openTestStore, settle, type TestStore, written } from '../testdata/test-store.ts';
 import { markScheduled } from './past-compactions.ts';
 
 let opened: TestStore;
@@ -36,7 +36,7 @@ function writeSome({ store }: TestStore): void {
   store.put(put('a', '1'));
   store.put(put('b', '2'));
   store.put(put('a', '3'));
-  store.deleteRange(remove('b'));
+  written(store.deleteRangeSliced(remove('b')));
   store.put(put('a', '4'));
   store.put(put('c', '5'));
 }
@@ -192,9 +192,9 @@ it('closing ends a compaction that is under way', async () => {
 
 it('the revision never goes back, also when compaction removed the newest record', async () => {
   opened.store.put(put('a'));
-  opened.store.deleteRange(remove('a'));
+  written(opened.store.deleteRangeSliced(remove('a')));
   opened.store.put(put('b'));
-  opened.store.deleteRange(remove('b'));
+  written(opened.store.deleteRangeSliced(remove('b')));
   await compact(opened, 5);
   const again = await opened.reopen();
   expect(again.store.revision).toBe(5);
@@ -217,7 +217,7 @@ it('after a restart, the revision is at least that of an unfinished compaction',
 
 it('a restart changes nothing visible', async () => {
   writeSome(opened);
-  opened.store.txn(txn([], [put('d', '1'), put('e', '2'), remove('c')]));
+  written(opened.store.writeTxnSliced(txn([], [put('d', '1'), put('e', '2'), remove('c')])));
   await compact(opened, 5);
   const seen = (test: TestStore) => [5, 6, 7, 8].map((revision) => test.store.range(range('\0', '\0', { revision })));
   const before = seen(opened);
@@ -237,7 +237,7 @@ it('leases come back with their keys', async () => {
   opened.store.put(put('b', '', { lease: 3n }));
   opened.store.put(put('c', '', { lease: 3n }));
   opened.store.put(put('b'));
-  opened.store.deleteRange(remove('c'));
+  written(opened.store.deleteRangeSliced(remove('c')));
   const again = await opened.reopen();
   expect(again.leases.take(3n)).toEqual(['a']);
 });

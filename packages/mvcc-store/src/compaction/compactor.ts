@@ -1,6 +1,6 @@
 import { type Clock, type Failpoints, type Logger, mark, pause } from '@quorate/ports';
 import { readCompactMarks } from '@quorate/protocol/conventions';
-import { Gate, type Pace, type Slices, type Turns } from '@quorate/scheduler';
+import { type Computation, Gate, type Pace, type Slices, type Turns } from '@quorate/scheduler';
 import type { StoreState } from '../state/store-state.ts';
 import type { CountingStoreCounters } from '../store/store-counters.ts';
 import { StoreError } from '../store-error.ts';
@@ -182,7 +182,7 @@ export class Compactor {
     }
   }
 
-  *#withRests(slices: Iterable<unknown>): Slices<void> {
+  *#withRests(slices: Computation<unknown>): Slices<void> {
     const { clock } = this.#options;
     let stepMs = clock.monotonicMs();
     for (const _ of slices) {

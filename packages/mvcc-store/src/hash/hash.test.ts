@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { markFinished, markScheduled } from '../compaction/past-compactions.ts';
 import { put, range, remove } from '../testdata/requests.ts';
-import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { openTestStore, settle, type TestStore, written } from '../testdata/test-store.ts';
 
 let opened: TestStore;
 beforeEach(async () => {
@@ -47,7 +47,7 @@ it('the progress of a compaction does not affect the hash', async () => {
   const test = await openTestStore({ compactionBatchMax: 5 });
   for (let i = 0; i < 60; i++) {
     test.store.put(put(`key${i % 7}`, `${i}`));
-    if (i % 11 === 0) test.store.deleteRange(remove(`key${(i + 1) % 7}`));
+    if (i % 11 === 0) written(test.store.deleteRangeSliced(remove(`key${(i + 1) % 7}`)));
   }
   const { revision } = test.store;
   test.store.compact(revision - 10).done.catch(() => {});
@@ -63,7 +63,7 @@ it('the progress of a compaction does not affect the hash', async () => {
 it.each([0, 10])('nor does it if no key is left, %i revisions after the compaction', async (later) => {
   const test = await openTestStore({ compactionBatchMax: 5 });
   for (let i = 0; i < 60; i++) test.store.put(put(`key${i % 7}`, `${i}`));
-  test.store.deleteRange(remove('key', 'kez'));
+  written(test.store.deleteRangeSliced(remove('key', 'kez')));
   test.store.compact(test.store.revision - later).done.catch(() => {});
   const hashes = new Set<number>();
   for (const ms of [0, 25, 10_000]) {
@@ -77,7 +77,7 @@ it('later writes do not affect the hash', async () => {
   writeRecorded(opened);
   const asked = opened.store.hashKv(0);
   opened.store.put(put('a0', 'later'));
-  opened.store.deleteRange(remove('a1'));
+  written(opened.store.deleteRangeSliced(remove('a1')));
   expect(await settle(opened.clock, asked)).toEqual({
     hash: 3740054754,
     compactRevision: -1,

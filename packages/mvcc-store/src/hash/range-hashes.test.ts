@@ -3,7 +3,7 @@ import { largeValueSizes, SeededRandom } from '@quorate/ports/simulated';
 import { isTombstoneKey, mainOf, revisionKey } from '@quorate/protocol/conventions';
 import { expect, it, vi } from 'vitest';
 import { put, remove } from '../testdata/requests.ts';
-import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { openTestStore, settle, type TestStore, written } from '../testdata/test-store.ts';
 import type { RevisionRange } from './range-hashes.ts';
 
 const hashOf = (test: TestStore, range: RevisionRange, costBytesMax?: number) =>
@@ -17,7 +17,7 @@ async function filled(seed: number): Promise<TestStore> {
   while (test.store.revision < 200) {
     const key = `k${random.below(8)}`;
     if (random.below(4) > 0) test.store.put(put(key, 'v'.repeat(largeBytes() ?? random.below(400))));
-    else test.store.deleteRange(remove(key, random.below(3) === 0 ? 'l' : ''));
+    else written(test.store.deleteRangeSliced(remove(key, random.below(3) === 0 ? 'l' : '')));
   }
   return test;
 }
@@ -59,7 +59,7 @@ it('a burst of new writes is hashed without reading it, and slices of it are rea
   await hashOf(summed, { from: 0, to: 200, floor: 0 });
   for (const { store } of [summed, read]) {
     for (let key = 0; key < 12; key++) store.put(put(`large${key}`, String(key % 10).repeat(2 ** 20)));
-    store.deleteRange(remove('large0', 'large3'));
+    written(store.deleteRangeSliced(remove('large0', 'large3')));
   }
   const burst = { from: 201, to: 213, floor: 0 };
   const beginRead = vi.spyOn(summed.store.backend, 'beginRead');

@@ -1,6 +1,6 @@
 import type { DeleteRangeRequest } from '@quorate/protocol';
-import { type HeldBytes, limits, type Sharing } from '@quorate/scheduler';
-import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
+import { type Computation, type HeldBytes, limits, type Sharing } from '@quorate/scheduler';
+import type { WorkSlice } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 
@@ -39,7 +39,7 @@ export function* requireSendableDeletion(
   { key, rangeEnd, prevKv }: DeleteRangeRequest,
   slice: Pick<WorkSlice, 'measure'>,
   memory?: AnswerRoom,
-): StoreSlices<number> {
+): Computation<number> {
   if (!prevKv || rangeEnd.length === 0) return 0;
   let bytes = 0;
   yield* slice.measure({ start: key, end: rangeEndOf(key, rangeEnd), revision: 0 }, (more) => {

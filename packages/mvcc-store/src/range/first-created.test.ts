@@ -2,7 +2,7 @@ import { SortOrder, SortTarget } from '@quorate/protocol';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { put, range, remove } from '../testdata/requests.ts';
-import { openTestStore } from '../testdata/test-store.ts';
+import { openTestStore, written } from '../testdata/test-store.ts';
 
 const name = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f');
 const change = fc.oneof(
@@ -19,7 +19,8 @@ it('the oldest or newest key is the first of all keys sorted by creation', async
       fc.constantFrom(SortOrder.Ascend, SortOrder.Descend),
       async (changes, filters, sortOrder) => {
         const { store } = await openTestStore();
-        for (const { kind, key } of changes) kind === 'put' ? store.put(put(key, 'v')) : store.deleteRange(remove(key));
+        for (const { kind, key } of changes)
+          kind === 'put' ? store.put(put(key, 'v')) : written(store.deleteRangeSliced(remove(key)));
         const sorted = { ...filters, sortOrder, sortTarget: SortTarget.Create };
         const all = store.range(range('a', 'f', sorted));
         const first = store.range(range('a', 'f', { ...sorted, limit: 1 }));

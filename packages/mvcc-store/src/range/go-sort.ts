@@ -1,4 +1,5 @@
 import { knob } from '@quorate/ports';
+import { allAtOnce, type Computation } from '@quorate/scheduler';
 
 /**
  * Sorts in place, and leaves equal items in the same order as Go's `sort.Sort`, which etcd's clients see when many keys
@@ -6,8 +7,7 @@ import { knob } from '@quorate/ports';
  * of Go's library, which determine the order of equal items.
  */
 export function sortAsGoDoes<T>(items: T[], less: (a: T, b: T) => boolean): void {
-  const slices = sortInSlices(items, less);
-  while (!slices.next().done);
+  allAtOnce(sortInSlices(items, less));
 }
 
 /** An array, typed or not. */
@@ -24,7 +24,7 @@ export function sortInSlices<T>(
   items: Items<T>,
   less: (a: T, b: T) => boolean,
   count: number = items.length,
-): Generator<void, void> {
+): Computation<void> {
   return new QuickSort(items, less, count).sort(0, items.length, bitLength(items.length));
 }
 
@@ -56,7 +56,7 @@ class QuickSort<T> {
   }
 
   /** Sorts [from, to). Falls back to heap sort after `badMax` unbalanced partitions. */
-  *sort(from: number, to: number, badMax: number): Generator<void, void> {
+  *sort(from: number, to: number, badMax: number): Computation<void> {
     let wasBalanced = true;
     let wasPartitioned = true;
     for (;;) {
@@ -120,7 +120,7 @@ class QuickSort<T> {
     }
   }
 
-  *#heapSort(from: number, to: number): Generator<void, void> {
+  *#heapSort(from: number, to: number): Computation<void> {
     const length = to - from;
     for (let root = (length - 1) >> 1; root >= 0; root--) {
       this.#siftDown(root, length, from);
@@ -189,7 +189,7 @@ class QuickSort<T> {
   }
 
   /** Moves a few items into place in a nearly sorted slice. Returns true if it is then sorted. */
-  *#repair(from: number, to: number): Generator<void, boolean> {
+  *#repair(from: number, to: number): Computation<boolean> {
     let i = from + 1;
     for (let step = 0; step < repairsMax; step++) {
       for (; i < to && !this.#isLess(i, i - 1); i++) if (this.#endsSlice()) yield;
@@ -213,7 +213,7 @@ class QuickSort<T> {
   }
 
   /** Moves items below the pivot before it and all others after it. */
-  *#partition(from: number, to: number, pivot: number): Generator<void, { middle: number; wasDone: boolean }> {
+  *#partition(from: number, to: number, pivot: number): Computation<{ middle: number; wasDone: boolean }> {
     this.#swap(from, pivot);
     let i = from + 1;
     let j = to - 1;
@@ -230,7 +230,7 @@ class QuickSort<T> {
   }
 
   /** Moves items equal to the pivot to the front and returns where the others begin. No item may be below the pivot. */
-  *#partitionEqual(from: number, to: number, pivot: number): Generator<void, number> {
+  *#partitionEqual(from: number, to: number, pivot: number): Computation<number> {
     this.#swap(from, pivot);
     let i = from + 1;
     let j = to - 1;

@@ -1,9 +1,9 @@
 import { VirtualClock } from '@quorate/ports/simulated';
-import { type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
+import { type RangeRequest, SortOrder, SortTarget, type TxnRequest } from '@quorate/protocol';
 import { beforeAll, expect, it } from 'vitest';
 import { encodeRangeResponse, encodeTxnResponse, rangeResponseParts } from '../result/encode-response.ts';
 import { compare, put, range, remove, txn } from '../testdata/requests.ts';
-import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { openTestStore, settle, type TestStore, written } from '../testdata/test-store.ts';
 
 const keys = 25_000;
 const everything = range('key', 'kez');
@@ -51,7 +51,7 @@ it('a large range is encoded while it is read, and gives the same answer', async
   const requests = [everything, { ...everything, keysOnly: true }, ...limited, byValue];
   for (const request of requests) {
     const plain = await settle(clock, Promise.resolve(store.rangeSliced(request)));
-    const encoded = await settle(clock, Promise.resolve(store.rangeSliced(request, undefined, undefined, true)));
+    const encoded = await settle(clock, Promise.resolve(store.rangeSliced(request, { packs: true })));
     expect(encoded.kvs.length).toBeLessThanOrEqual(250);
     const answer = Buffer.concat(rangeResponseParts(header, encoded));
     expect(answer.equals(encodeRangeResponse(header, plain))).toBe(true);
@@ -62,7 +62,7 @@ it.each([SortTarget.Mod, SortTarget.Value])('so are keys without values that are
   const { store, clock } = opened;
   const header = { clusterId: 1n, memberId: 2n, raftTerm: 3 };
   const request = { ...everything, keysOnly: true, sortTarget, sortOrder: SortOrder.Descend, limit: 2_010 };
-  const encoded = await settle(clock, Promise.resolve(store.rangeSliced(request, undefined, undefined, true)));
+  const encoded = await settle(clock, Promise.resolve(store.rangeSliced(request, { packs: true })));
   expect(encoded.kvs).toHaveLength(10);
   const response = Buffer.concat(rangeResponseParts(header, encoded));
   expect(response.equals(encodeRangeResponse(header, store.range(request)))).toBe(true);
@@ -86,7 +86,7 @@ it('the ranges of a txn are encoded while they are read', async () => {
   const header = { clusterId: 1n, memberId: 2n, raftTerm: 3 };
   const request = txn([], [everything, range('key1'), { ...everything, limit: 9_000 }]);
   const plain = await settle(clock, Promise.resolve(store.readTxnSliced(request)));
-  const encoded = await settle(clock, Promise.resolve(store.readTxnSliced(request, undefined, undefined, true)));
+  const encoded = await settle(clock, Promise.resolve(store.readTxnSliced(request, { packs: true })));
   expect(encoded.responses[0]?.value).toHaveProperty('packed');
   expect(Buffer.compare(encodeTxnResponse(header, encoded), encodeTxnResponse(header, plain))).toBe(0);
 });
@@ -126,7 +126,7 @@ it('a txn that only reads does so over many turns, at one revision', async () =>
   const { revision } = store;
   const reading = store.readTxnSliced(txn([], [everything, byValue, range('key7')]));
   expect(reading).toBeInstanceOf(Promise);
-  store.deleteRange(remove('key7'));
+  written(store.deleteRangeSliced(remove('key7')));
   const { responses } = await settle(opened.clock, Promise.resolve(reading));
   expect(responses.map(({ value }) => value)).toMatchObject([
     { count: keys, revision },
@@ -162,7 +162,7 @@ it('many counts at a past revision take turns', async () => {
   });
   await endOfTurn();
   expect(counted.length).toBeLessThan(5);
-  store.deleteRange(remove('key7'));
+  written(store.deleteRangeSliced(remove('key7')));
   await settle(clock, Promise.all(counts));
   expect(counted).toEqual(Array(30).fill(keys));
   store.put(put('key7', valueAt(7)));
@@ -181,47 +181,53 @@ it('txns that compare many keys take turns', async () => {
   await settle(clock, Promise.all(reads));
 });
 
-it('a txn that writes may read much, but not everything again and again', () => {
-  const { store } = opened;
+function check({ store, clock }: TestStore, value: TxnRequest): Promise<number> {
+  return settle(clock, (async () => store.checkWrite({ case: 'requestTxn', value }))());
+}
+
+it('a txn that writes may read much, but not everything again and again', async () => {
   const tooMany = expect.objectContaining({ code: 'too-many-operations' });
   const write = put('written');
-  store.requireFewReads(txn([], [write, everything, everything]));
-  store.requireFewReads(
+  await check(opened, txn([], [write, everything, everything]));
+  await check(
+    opened,
     txn([], [write, ...Array.from({ length: 100 }, () => ({ ...everything, limit: 10 }))].slice(0, 50)),
   );
   // As much as one sorted read of 75,000 keys.
-  store.requireFewReads(txn([], [write, byValue, byValue, byValue]));
-  expect(() => store.requireFewReads(txn([], [write, ...Array(4).fill(byValue)]))).toThrow(tooMany);
-  expect(() => store.requireFewReads(txn([], [write], Array(20).fill(everything)))).toThrow(tooMany);
-  expect(() => store.requireFewReads(txn([], [txn([], Array(20).fill(everything))]))).toThrow(tooMany);
-  expect(() => store.requireFewReads(txn([], Array(500).fill(remove('key', 'kez'))))).toThrow(tooMany);
+  await check(opened, txn([], [write, byValue, byValue, byValue]));
+  await expect(check(opened, txn([], [write, ...Array(4).fill(byValue)]))).rejects.toEqual(tooMany);
+  await expect(check(opened, txn([], [write], Array(20).fill(everything)))).rejects.toEqual(tooMany);
+  await expect(check(opened, txn([], [txn([], Array(20).fill(everything))]))).rejects.toEqual(tooMany);
+  await expect(check(opened, txn([], Array(500).fill(remove('key', 'kez'))))).rejects.toEqual(tooMany);
 });
 
 it('a txn that writes may not read large values again and again', async () => {
   const tooMany = expect.objectContaining({ code: 'too-many-operations' });
   const write = put('written');
   const large = range('large', 'largf');
-  const check = ({ store }: TestStore, revision: number) => {
+  const checkAt = async (test: TestStore, revision: number) => {
     const at = (read: RangeRequest, times: number) => txn([], [write, ...Array(times).fill({ ...read, revision })]);
-    store.requireFewReads(at(large, 9));
-    expect(() => store.requireFewReads(at(large, 20))).toThrow(tooMany);
-    expect(() => store.requireFewReads(at(range('large1'), 250))).toThrow(tooMany);
+    await check(test, at(large, 9));
+    await expect(check(test, at(large, 20))).rejects.toEqual(tooMany);
+    await expect(check(test, at(range('large1'), 250))).rejects.toEqual(tooMany);
   };
   const first = await openTestStore();
   for (let i = 0; i < 20; i++) first.store.put(put(`large${i}`, 'x'.repeat(1_000_000)));
-  check(first, 0);
+  await checkAt(first, 0);
   const reopened = await first.reopen();
-  check(reopened, 0);
+  await checkAt(reopened, 0);
   const { store } = reopened;
   const { revision } = store;
   for (let i = 0; i < 20; i++) store.put(put(`large${i}`, 'small'));
-  store.requireFewReads(txn([], [write, ...Array(20).fill(large)]));
-  check(reopened, revision);
+  await check(reopened, txn([], [write, ...Array(20).fill(large)]));
+  await checkAt(reopened, revision);
 });
 
 it('a large read ends when nobody waits for it any more', async () => {
   let isAbandoned = false;
-  const reading = expect(opened.store.rangeSliced(everything, () => isAbandoned)).rejects.toMatchObject({
+  const reading = expect(
+    opened.store.rangeSliced(everything, { isAbandoned: () => isAbandoned }),
+  ).rejects.toMatchObject({
     code: 'closed',
   });
   isAbandoned = true;

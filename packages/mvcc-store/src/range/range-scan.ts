@@ -1,6 +1,6 @@
 import { knob } from '@quorate/ports';
 import { KeyValue, type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
-import { allAtOnce } from '@quorate/scheduler';
+import { allAtOnce, type Computation } from '@quorate/scheduler';
 import { PackedVersions } from '../result/packed-versions.ts';
 import type { RangeResult } from '../result/results.ts';
 import { encodeKeyOnly } from '../state/key-value.ts';
@@ -216,7 +216,7 @@ export class RangeScan {
   }
 
   /** Sorts in slices; the generator returns the result. With `packs`, encodes long ones for the answer. */
-  *resultInSlices(packs = false, take?: TakeSorted): Generator<void, RangeResult> {
+  *resultInSlices(packs = false, take?: TakeSorted): Computation<RangeResult> {
     if (this.#found) return this.#found;
     const { limit } = this.request;
     const sortable = this.#sortable;

@@ -2,7 +2,7 @@ import { SortOrder, SortTarget } from '@quorate/protocol';
 import { beforeEach, expect, it } from 'vitest';
 import type { Store } from '../store/store.ts';
 import { keysOf, put, range, remove, show, showAll } from '../testdata/requests.ts';
-import { bytes, openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { bytes, openTestStore, settle, type TestStore, written } from '../testdata/test-store.ts';
 
 let opened: TestStore;
 let store: Store;
@@ -16,7 +16,7 @@ beforeEach(async () => {
   store.put(put('c', 'three'));
   store.put(put('d', 'four'));
   store.put(put('a', 'five'));
-  store.deleteRange(remove('c'));
+  written(store.deleteRangeSliced(remove('c')));
 });
 
 const error = (code: string) => expect.objectContaining({ code });
@@ -32,7 +32,7 @@ it('one key, a range, all keys from one on, all keys', () => {
 it('a range that ends before it begins is empty, not an error', () => {
   expect(store.range(range('b', 'a'))).toEqual({ kvs: [], more: false, count: 0, revision: 7 });
   expect(store.range(range('b', 'a', { countOnly: true })).count).toBe(0);
-  expect(store.deleteRange(remove('b', 'b'))).toEqual({ revision: 7, deleted: 0, prevKvs: [] });
+  expect(written(store.deleteRangeSliced(remove('b', 'b')))).toEqual({ revision: 7, deleted: 0, prevKvs: [] });
 });
 
 it('the limit truncates the result, more is set, and count is the total', () => {
@@ -150,7 +150,7 @@ it('a large range is read at one revision over many turns despite writes and com
   const limited = big.store.rangeSliced(range('key', 'kez', { limit: 3_000 }));
   expect(reading).toBeInstanceOf(Promise);
   for (let i = 0; i < 5_000; i += 2) big.store.put(put(`key${String(i).padStart(5, '0')}`, 'changed'));
-  big.store.deleteRange(remove('key04', 'key05'));
+  written(big.store.deleteRangeSliced(remove('key04', 'key05')));
   const compaction = big.store.compact(big.store.revision).done;
   const result = await settle(big.clock, Promise.resolve(reading));
   expect(result).toMatchObject({ count: 5_000, more: false, revision });

@@ -1,4 +1,5 @@
 import { emptyBytes, KeyValue, type RangeRequest, SortOrder, SortTarget } from '@quorate/protocol';
+import type { Computation } from '@quorate/scheduler';
 import { sortInSlices } from './go-sort.ts';
 import { passes } from './range-order.ts';
 
@@ -75,7 +76,7 @@ export class SortableVersions {
    * Sorts in slices, and returns the positions of the versions in the requested order. Only the first `count` are at
    * their places. A target without an order means ascending.
    */
-  *sorted(count: number): Generator<void, Uint32Array> {
+  *sorted(count: number): Computation<Uint32Array> {
     const positions = new Uint32Array(this.#length);
     for (let position = 0; position < positions.length; position++) positions[position] = position;
     const isDescending = this.#request.sortOrder === SortOrder.Descend;

@@ -5,7 +5,7 @@ import { limits, Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { encodeRangeResponse, encodeTxnResponse } from '../result/encode-response.ts';
 import { compare, put, range, remove, txn } from '../testdata/requests.ts';
-import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { openTestStore, settle, type TestStore, written } from '../testdata/test-store.ts';
 import { StreamedResponse } from './streamed-response.ts';
 
 const header = { clusterId: 1n, memberId: 2n, raftTerm: 3 };
@@ -26,13 +26,14 @@ async function filledStore(database?: Database): Promise<TestStore> {
 function change({ store }: TestStore, round: number): void {
   for (let i = round; i < keys; i += 37) {
     store.put(put(keyAt(i), `round ${round}`));
-    store.deleteRange(remove(keyAt(i + 1)));
+    written(store.deleteRangeSliced(remove(keyAt(i + 1))));
     store.put(put(`${keyAt(i + 2)}+`, 'new'));
   }
 }
 
 async function begin({ store, clock }: TestStore, request: RangeRequest | TxnRequest): Promise<StreamedResponse> {
-  const started = 'success' in request ? store.readTxnStreamed(request, header) : store.rangeStreamed(request, header);
+  const started =
+    'success' in request ? store.readTxnSliced(request, { header }) : store.rangeSliced(request, { header });
   const response = await settle(clock, Promise.resolve(started));
   if (!(response instanceof StreamedResponse)) throw new Error('the response is not streamed');
   return response;
@@ -87,7 +88,7 @@ it('so has a txn that only reads', async () => {
   const opened = await filledStore();
   const ranges = [range(keyAt(1)), everything, range('none'), { ...everything, countOnly: true }];
   const request = txn([compare('none', 'version', '=', 0)], [...ranges, { ...everything, revision: 500, limit: 9 }]);
-  const whole = encodeTxnResponse(header, opened.store.txn(request));
+  const whole = encodeTxnResponse(header, written(opened.store.writeTxnSliced(request)));
   const response = await begin(opened, request);
   expect(response.versions).toEqual([1, keys, 0, 0, 9]);
   expect((await readAll(opened, response, () => change(opened, 0))).equals(whole)).toBe(true);
@@ -95,7 +96,7 @@ it('so has a txn that only reads', async () => {
 
 it('a small range is returned at once, and sorting by value holds all values', async () => {
   const opened = await filledStore();
-  expect(opened.store.rangeStreamed(range(keyAt(1), keyAt(9)), header)).toHaveProperty('kvs.length', 8);
+  expect(opened.store.rangeSliced(range(keyAt(1), keyAt(9)), { header })).toHaveProperty('kvs.length', 8);
   for (let i = 0; i < 5; i++) opened.store.put(put(keyAt(i), 'v'.repeat(300_000)));
   await expect(begin(opened, { ...everything, sortTarget: SortTarget.Value })).rejects.toThrow('needs more memory');
   expect(opened.store.sharing.clients.bytes).toBe(0);
@@ -109,7 +110,7 @@ it('sorted ranges in a txn outlast a compaction, and their order counts as memor
     [],
     [everything, newest, { ...newest, countOnly: true }, { ...newest, rangeEnd: new Uint8Array() }],
   );
-  const whole = encodeTxnResponse(header, store.txn(request));
+  const whole = encodeTxnResponse(header, written(store.writeTxnSliced(request)));
   const begun = begin(opened, request);
   change(opened, 0);
   const { done } = store.compact(store.revision);

@@ -3,7 +3,7 @@ import type { Random } from '@quorate/ports';
 import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { put, range, remove, txn } from '../testdata/requests.ts';
-import { openTestStore, printedSeed, settle, type TestStore } from '../testdata/test-store.ts';
+import { openTestStore, printedSeed, settle, type TestStore, written } from '../testdata/test-store.ts';
 
 const path = '/data/db';
 const writesMax = 400;
@@ -19,7 +19,7 @@ function randomWrite(random: Random, index: number): Write {
 /** Makes the same writes, up to a revision, on a store that never crashed, and compacts it as far as the other one. */
 async function twin(writes: readonly Write[], revision: number, compactRevision: number): Promise<TestStore> {
   const healthy = await openTestStore();
-  for (const write of writes.slice(0, revision - 1)) healthy.store.txn(write);
+  for (const write of writes.slice(0, revision - 1)) written(healthy.store.writeTxnSliced(write));
   if (compactRevision > 0) await settle(healthy.clock, healthy.store.compact(compactRevision).done);
   return healthy;
 }
@@ -42,7 +42,7 @@ it('after a power cut, the store has the state of one of its commits, and compac
     const test = await openTestStore({ compactionBatchMax: 20 }, database);
     const writes = Array.from({ length: 1 + random.below(writesMax) }, (_, index) => randomWrite(random, index));
     for (const write of writes) {
-      test.store.txn(write);
+      written(test.store.writeTxnSliced(write));
       if (random.below(10) === 0) await test.clock.advance(random.below(60));
       const { revision, compactRevision } = test.store;
       if (random.below(30) === 0 && compactRevision < revision) {
@@ -84,6 +84,8 @@ it('an interrupted compaction to revision 0 is resumed, so that the same request
   interrupted.store.compact(0);
   const { store, database, clock } = await interrupted.reopen();
   expect(store.compactRevision).toBe(0);
-  expect(() => store.txn(txn([], [range('a', '', { revision: -1 }), put('a', 'v')]))).toThrow('compacted');
+  expect(() => written(store.writeTxnSliced(txn([], [range('a', '', { revision: -1 }), put('a', 'v')])))).toThrow(
+    'compacted',
+  );
   await clock.runUntil(() => !isCompactionUnfinished(database), 10_000);
 });

@@ -2,7 +2,7 @@ import { revisionKey } from '@quorate/protocol/conventions';
 import { describe, expect, it } from 'vitest';
 import { markScheduled } from '../compaction/past-compactions.ts';
 import { put, range, remove } from '../testdata/requests.ts';
-import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { openTestStore, settle, type TestStore, written } from '../testdata/test-store.ts';
 
 const hashKv = (test: TestStore, revision = 0) => settle(test.clock, test.store.hashKv(revision));
 const compact = (test: TestStore, revision: number) => settle(test.clock, test.store.compact(revision).done);
@@ -26,7 +26,7 @@ const histories: readonly [string, number, (test: TestStore) => unknown][] = [
     ({ store }) => {
       store.put(put('a', '1'));
       store.put(put('a', '2'));
-      store.deleteRange(remove('a'));
+      written(store.deleteRangeSliced(remove('a')));
     },
   ],
   [
@@ -34,11 +34,11 @@ const histories: readonly [string, number, (test: TestStore) => unknown][] = [
     15_825_734,
     ({ store }) => {
       store.put(put('a', '1'));
-      store.deleteRange(remove('a'));
+      written(store.deleteRangeSliced(remove('a')));
       store.put(put('a', '2'));
       store.put(put('a', '3'));
       store.put(put('b', '1'));
-      store.deleteRange(remove('b'));
+      written(store.deleteRangeSliced(remove('b')));
       store.put(put('b', '3'));
     },
   ],
@@ -48,7 +48,7 @@ const histories: readonly [string, number, (test: TestStore) => unknown][] = [
     async (test) => {
       test.store.put(put('a', '1'));
       test.store.put(put('b', '1'));
-      test.store.deleteRange(remove('a'));
+      written(test.store.deleteRangeSliced(remove('a')));
       await compact(test, 4);
     },
   ],
@@ -68,7 +68,7 @@ it('the empty record remains when later writes are compacted, and nobody reads i
   let after = await restoreIncreased(before);
   after.store.put(put('b', '1'));
   after.store.put(put('b', '2'));
-  after.store.deleteRange(remove('a'));
+  written(after.store.deleteRangeSliced(remove('a')));
   expect(await hashKv(after)).toMatchObject({ hash: 997_880_879, compactRevision: 1_002 });
   await compact(after, 1_004);
   expect(await hashKv(after)).toMatchObject({ hash: 2_144_844_955, compactRevision: 1_004 });

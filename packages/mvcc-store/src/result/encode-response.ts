@@ -1,7 +1,7 @@
 import { knob } from '@quorate/ports';
 import { ResponseHeader } from '@quorate/protocol';
 import { varintSize, writeVarint } from '@quorate/protocol/wire';
-import { allAtOnce, type Slices } from '@quorate/scheduler';
+import { allAtOnce, type Computation } from '@quorate/scheduler';
 import { allocateAnswer } from './allocate-answer.ts';
 import { delimitedParts, delimitedSize, writeDelimited } from './delimited.ts';
 import { PackedVersions } from './packed-versions.ts';
@@ -41,7 +41,7 @@ export function rangeResponseParts(header: AnswerHeader, result: RangeResult): U
 }
 
 /** The same in slices, for results that take many milliseconds. */
-export function* rangeResponseInSlices(header: AnswerHeader, result: RangeResult): Slices<Uint8Array[]> {
+export function* rangeResponseInSlices(header: AnswerHeader, result: RangeResult): Computation<Uint8Array[]> {
   const { kvs, revision, packed = new PackedVersions() } = result;
   for (let at = 0; at < kvs.length; ) {
     at = packed.push(kvs, at, encodedSliceBytes.max);
@@ -118,7 +118,7 @@ export function txnAnswer(header: AnswerHeader, result: TxnResult): Uint8Array |
 export function largeAnswerInSlices(
   header: AnswerHeader,
   result: PutResult | DeleteRangeResult | TxnResult,
-): Slices<Uint8Array[]> | undefined {
+): Computation<Uint8Array[]> | undefined {
   if ('responses' in result)
     return bytesLeftAfter(result.responses, encodedSliceBytes.max) < 0
       ? txnParts(headerOf(header, result.revision), result)
@@ -163,7 +163,7 @@ function wholeTxn(header: ResponseHeader, result: TxnResult, size: number, sizes
 }
 
 // Parts fit into memory that earlier answers have used. One large array needs new memory from the system.
-function* txnParts(header: ResponseHeader, result: TxnResult): Slices<Uint8Array[]> {
+function* txnParts(header: ResponseHeader, result: TxnResult): Computation<Uint8Array[]> {
   const parts = [encodeTxnResponse(header, { ...result, revision: header.revision, responses: [] })];
   for (const response of result.responses) {
     const operation = delimitedParts(operationTags[response.case], yield* operationParts(response));
@@ -172,7 +172,7 @@ function* txnParts(header: ResponseHeader, result: TxnResult): Slices<Uint8Array
   return parts;
 }
 
-function* operationParts(response: OperationResult): Slices<Uint8Array[]> {
+function* operationParts(response: OperationResult): Computation<Uint8Array[]> {
   const header = innerHeader(response.case === 'txn' ? 0 : response.value.revision);
   switch (response.case) {
     case 'range':
@@ -187,7 +187,7 @@ function* operationParts(response: OperationResult): Slices<Uint8Array[]> {
   }
 }
 
-function* deleteRangeParts(header: ResponseHeader, result: DeleteRangeResult): Slices<Uint8Array[]> {
+function* deleteRangeParts(header: ResponseHeader, result: DeleteRangeResult): Computation<Uint8Array[]> {
   const packed = new PackedVersions(deletedPrevKvsTag);
   for (let at = 0; at < result.prevKvs.length; yield) at = packed.push(result.prevKvs, at, encodedSliceBytes.max);
   return [encodeDeleteRangeResponse(header, { ...result, prevKvs: [] }), ...packed.parts];

@@ -1,4 +1,5 @@
-import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
+import type { Computation } from '@quorate/scheduler';
+import type { WorkSlice } from '../state/work-slice.ts';
 import { delimitedSize } from './delimited.ts';
 
 /** Versions that are added up in one slice. Each is somewhere else in memory, so they take about a millisecond. */
@@ -12,7 +13,7 @@ export function versionsSize(kvs: readonly Uint8Array[]): number {
 }
 
 /** Adds up a long list that is complete in slices, so that {@link versionsSize} is quick when the request is logged. */
-export function* measureAhead(kvs: readonly Uint8Array[], slice: WorkSlice): StoreSlices<void> {
+export function* measureAhead(kvs: readonly Uint8Array[], slice: WorkSlice): Computation<void> {
   if (kvs.length <= sliceVersions) return;
   let size = 0;
   for (let from = 0; from < kvs.length; from += sliceVersions) {

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { StreamedResponse } from '../range/streamed-response.ts';
 import { Listener } from '../testdata/listener.ts';
 import { put, range, txn } from '../testdata/requests.ts';
-import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { openTestStore, settle, type TestStore, written } from '../testdata/test-store.ts';
 import { WatchHub } from '../watch/watch-hub.ts';
 
 /** `k2` to `k9` at the revisions of their names, then three keys at revision 10, and `last` at 11. */
@@ -15,7 +15,7 @@ async function filledStore(valueBytes = 1): Promise<TestStore> {
   const sharing = new Sharing({ clock, processBytes: 6e6 });
   const opened = await openTestStore({ clock, sharing, valueCacheBytesMax: 1 });
   for (let key = 2; key <= 9; key++) opened.store.put(put(`k${key}`, 'v'.repeat(valueBytes)));
-  opened.store.txn(txn([], [put('a', '1'), put('b', '1'), put('c', '1')]));
+  written(opened.store.writeTxnSliced(txn([], [put('a', '1'), put('b', '1'), put('c', '1')])));
   opened.store.put(put('last', '1'));
   return opened;
 }
@@ -38,7 +38,7 @@ it.each([SortOrder.None, SortOrder.Descend])('a streamed range reports a missing
   const { store, clock } = opened;
   const reports = reportsOf(opened);
   const request = range('k', 'l', { sortOrder: order });
-  const started = store.rangeStreamed(request, { clusterId: 1n, memberId: 2n, raftTerm: 3 });
+  const started = store.rangeSliced(request, { header: { clusterId: 1n, memberId: 2n, raftTerm: 3 } });
   const response = await settle(clock, Promise.resolve(started));
   if (!(response instanceof StreamedResponse)) throw new Error('the response is not streamed');
   store.backend.delete('key', revisionKey(5, 0));
@@ -70,7 +70,7 @@ it.each([
 it.each([0, 1])('so does the last record of a revision since the start, with %i after it', async (later) => {
   const opened = await filledStore();
   const { store, clock } = opened;
-  store.txn(txn([], [put('a', '2'), put('b', '2')]));
+  written(store.writeTxnSliced(txn([], [put('a', '2'), put('b', '2')])));
   if (later > 0) store.put(put('last', '2'));
   await settle(clock, store.compact(11).done);
   store.backend.delete('key', revisionKey(12, 1));

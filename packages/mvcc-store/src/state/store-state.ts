@@ -54,8 +54,6 @@ export class StoreState {
   recordSum = 0;
   /** Kept from the first comparison with other members on. */
   writtenSums: WrittenSums | undefined = undefined;
-  /** Resolves when the pages that the next slice of a write reads are in memory; undefined if they are. */
-  fetchForWrite: Promise<void> | undefined = undefined;
   #readAheadMs = Number.NEGATIVE_INFINITY;
 
   constructor(backend: Backend, index: TreeIndex, valueCacheBytesMax: number) {

@@ -1,5 +1,6 @@
 import { knob } from '@quorate/ports';
 import { keyAfter } from '@quorate/protocol/conventions';
+import type { Computation, Slices } from '@quorate/scheduler';
 import { visibleBytes } from '../tree-index/visible-bytes.ts';
 import type { StoreState } from './store-state.ts';
 
@@ -18,9 +19,6 @@ const batchKeys = knob('batchKeys', 250, 2);
 /** Versions that are fetched at a time, at least. With fewer, most of the disk's threads would be idle. */
 const versionsAheadMin = 4;
 
-/** Work in slices. Between two, it yields nothing, or a promise for the pages that the next one reads. */
-export type StoreSlices<Result> = Generator<Promise<void> | undefined, Result, void>;
-
 /** The keys from `start` up to `end` (undefined: to the last) that exist at a revision. */
 interface KeysAt {
   readonly start: Uint8Array;
@@ -38,7 +36,6 @@ export class WorkSlice {
   #records = 0;
   #pageReads = 0;
   #slowReads = 0;
-  #isFetching = false;
   #versionsAhead = batchKeys.max;
   #slowReadsAtFetch = Number.POSITIVE_INFINITY;
 
@@ -84,22 +81,16 @@ export class WorkSlice {
   }
 
   /** Lets everything else run. */
-  *pause(): StoreSlices<void> {
+  *pause(): Computation<void> {
     yield;
     this.begin();
   }
 
-  /**
-   * Waits for the pages that `fetch` brings into memory, if the disk is slow. A caller that runs all slices at once
-   * does not wait, so no fetch begins while another is under way.
-   */
-  *fetch(fetch: () => Promise<void> | undefined): StoreSlices<void> {
-    const fetched = this.#state.backend.isSlow && !this.#isFetching ? fetch() : undefined;
+  /** Waits for the pages that `fetch` brings into memory, if the disk is slow. */
+  *fetch(fetch: () => Promise<void> | undefined): Slices<void> {
+    const fetched = this.#state.backend.isSlow ? fetch() : undefined;
     if (fetched === undefined) return;
-    this.#isFetching = true;
-    yield fetched.then(() => {
-      this.#isFetching = false;
-    });
+    yield fetched;
     this.begin();
   }
 
@@ -108,7 +99,7 @@ export class WorkSlice {
    * `visit` may delete its key. With `readsValues`, their versions are fetched ahead. The caller keeps a compaction
    * from passing `revision`.
    */
-  *visit(range: KeysAt, readsValues: boolean, visit: (entry: number) => boolean): StoreSlices<void> {
+  *visit(range: KeysAt, readsValues: boolean, visit: (entry: number) => boolean): Slices<void> {
     const { index } = this.#state;
     const { entries } = index;
     const { revision } = range;
@@ -143,7 +134,7 @@ export class WorkSlice {
    * Calls `add` with the size of each key's version, until it returns false. Only the index is read, and no entry is
    * kept across a pause, so anything may be written or compacted meanwhile.
    */
-  *measure({ start, end, revision }: KeysAt, add: (bytes: number) => boolean): StoreSlices<void> {
+  *measure({ start, end, revision }: KeysAt, add: (bytes: number) => boolean): Computation<void> {
     const { index } = this.#state;
     for (let next: Uint8Array | undefined = start; next !== undefined; ) {
       if (this.isOver) yield* this.pause();

@@ -1,7 +1,7 @@
 import { Listeners } from '@quorate/ports';
 import type { DeleteRangeRequest, PutRequest, TxnRequest } from '@quorate/protocol';
+import type { Slices } from '@quorate/scheduler';
 import type { DeleteRangeResult, PutResult, TxnResult } from '../result/results.ts';
-import type { StoreSlices } from '../state/work-slice.ts';
 import { keyBytes } from '../tree-index/key-text.ts';
 import { checkTxn, decideTxn, runTxn } from '../txn/apply-txn.ts';
 import { keyHolds } from '../txn/compare.ts';
@@ -38,14 +38,14 @@ export class StoreWrites {
     return result;
   }
 
-  *deleteRange(request: DeleteRangeRequest): Generator<void, DeleteRangeResult> {
+  *deleteRange(request: DeleteRangeRequest): Slices<DeleteRangeResult> {
     const result = yield* this.#write((writing) => applyDeleteRange(this.#host.state(), writing, request));
     this.#host.counters.deletes++;
     return result;
   }
 
-  /** A txn that comes down to one put, because its only comparison holds. Undefined for any other, without effect. */
-  guardedPut({ compare, success }: TxnRequest): TxnResult | undefined {
+  /** A short way for a put under one condition that holds, as most of Kubernetes' txns are. Otherwise undefined. */
+  #guardedPut({ compare, success }: TxnRequest): TxnResult | undefined {
     const [guard, put] = [compare[0], success[0]?.request];
     if (compare.length > 1 || guard?.rangeEnd.length !== 0 || success.length > 1 || put?.case !== 'requestPut')
       return undefined;
@@ -55,16 +55,18 @@ export class StoreWrites {
     return { revision: value.revision, succeeded: true, responses: [{ case: 'put', value }] };
   }
 
-  *txn(request: TxnRequest, isAwaited: boolean): Generator<void, TxnResult> {
-    return yield* this.#write((writing) => this.#decideAndRun(writing, request, isAwaited));
+  *txn(request: TxnRequest, isAwaited: boolean): Slices<TxnResult> {
+    return (
+      this.#guardedPut(request) ?? (yield* this.#write((writing) => this.#decideAndRun(writing, request, isAwaited)))
+    );
   }
 
-  *deleteKeys(keys: readonly string[]): Generator<void, number> {
+  *deleteKeys(keys: readonly string[]): Slices<number> {
     yield* this.#write((writing) => this.#deleteAll(writing, keys));
     return this.#host.state().revision;
   }
 
-  *#decideAndRun(writing: Writing, request: TxnRequest, isAwaited: boolean): StoreSlices<TxnResult> {
+  *#decideAndRun(writing: Writing, request: TxnRequest, isAwaited: boolean): Slices<TxnResult> {
     const state = this.#host.state();
     const decided = yield* decideTxn(state, request, state.revision, writing.slice);
     yield* checkTxn(state, this.#host.leases, decided, writing.slice, isAwaited);
@@ -73,7 +75,7 @@ export class StoreWrites {
     return result;
   }
 
-  *#deleteAll(writing: Writing, keys: readonly string[]): StoreSlices<void> {
+  *#deleteAll(writing: Writing, keys: readonly string[]): Slices<void> {
     const { index } = this.#host.state();
     for (const key of keys) {
       if (writing.slice.isOver) yield* writing.slice.pause();
@@ -83,7 +85,7 @@ export class StoreWrites {
     }
   }
 
-  #write<Result>(run: (writing: Writing) => StoreSlices<Result>): Generator<void, Result> {
+  #write<Result>(run: (writing: Writing) => Slices<Result>): Slices<Result> {
     return writeInSlices(this.#begin(), this.#host.state(), run, (writing) => this.#publish(writing));
   }
 

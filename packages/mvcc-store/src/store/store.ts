@@ -1,7 +1,7 @@
 import { Listeners } from '@quorate/ports';
 import type { DeleteRangeRequest, PutRequest, RangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
 import { revisionKey } from '@quorate/protocol/conventions';
-import { type Account, allAtOnce, type HeldBytes, Sharing, type Slices } from '@quorate/scheduler';
+import { type Account, type HeldBytes, Sharing, type Slices } from '@quorate/scheduler';
 import type { Backend } from '../backend/backend.ts';
 import type { Compactor } from '../compaction/compactor.ts';
 import type { CompactionHash } from '../compaction/past-compactions.ts';
@@ -35,9 +35,29 @@ import { CountingStoreCounters, type StoreCounters } from './store-counters.ts';
 import { noLeases, type StoreOptions } from './store-options.ts';
 import { StoreWrites } from './store-writes.ts';
 
+/** Who reads, and in what form. */
+export interface ReadOptions {
+  /** The read rejects with `closed` once this returns true. */
+  readonly isAbandoned?: (() => boolean) | undefined;
+  /** Whom the time and memory are charged to. */
+  readonly account?: Account | undefined;
+  /** See {@link RangeResult.packed}. Without it, memory is set aside for a second copy of the result. */
+  readonly packs?: boolean;
+}
+
+export interface StreamOptions extends ReadOptions {
+  /**
+   * With a header, results are packed, and a large one is only measured. The result is then the encoded response, which
+   * the caller reads in chunks and must close.
+   */
+  readonly header: AnswerHeader | undefined;
+}
+
+type Streamable<Result> = Result | StreamedResult | Promise<Result | StreamedResult>;
+
 /**
- * The versioned key-value store, with the same revisions and history as etcd's. Requests for a few keys are synchronous
- * and run in log order. For large ones there are variants that work in slices and let the event loop run in between.
+ * The versioned key-value store, with the same revisions and history as etcd's. Writes run in log order. A put is
+ * synchronous. The other writes may touch any number of keys, so they return slices, and happen only as those are run.
  *
  * The caller validates requests as etcd's API layer does (no empty keys, no duplicate keys in a txn, …). Conditions
  * that depend on the state are checked here, and throw a {@link StoreError} before anything changes.
@@ -111,40 +131,17 @@ export class Store {
     return rangeNow(this.#state, request, this.#state.revision);
   }
 
-  /**
-   * Reads a range without blocking the event loop, in slices over many turns if it is large. All of it comes from one
-   * revision. Rejects with `closed` once `isAbandoned` returns true. The time is charged to `account`. For `packs` see
-   * {@link RangeResult.packed}. With `isCopied`, memory is set aside for a second copy of the result.
-   */
-  rangeSliced(
-    request: RangeRequest,
-    isAbandoned: () => boolean = neverAbandoned,
-    account?: Account,
-    packs = false,
-    isCopied: boolean = !packs,
-  ): RangeResult | Promise<RangeResult> {
+  /** Reads a range at one revision without blocking the event loop, in slices over many turns if it is large. */
+  rangeSliced(request: RangeRequest, options: StreamOptions): Streamable<RangeResult>;
+  rangeSliced(request: RangeRequest, options?: ReadOptions): RangeResult | Promise<RangeResult>;
+  rangeSliced(request: RangeRequest, options: Partial<StreamOptions> = {}): Streamable<RangeResult> {
     this.#counters.ranges++;
-    const { reads } = this.sharing;
-    const requireWanted = () => this.#requireWanted(isAbandoned);
-    return rangeInSlices(this.#state, request, reads, account, requireWanted, (scan, held) =>
-      scanInSlices(scan, held, { packs, isCopied }),
-    );
-  }
-
-  /**
-   * Like {@link rangeSliced} with `packs`. But a large range, of any size, is only measured: the result is
-   * then the encoded response, which the caller reads in chunks and must close.
-   */
-  rangeStreamed(
-    request: RangeRequest,
-    header: AnswerHeader,
-    isAbandoned: () => boolean = neverAbandoned,
-    account?: Account,
-  ): RangeResult | Promise<RangeResult | StreamedResult> | StreamedResult {
-    this.#counters.ranges++;
+    const { isAbandoned, account, packs = false, header } = options;
     const requireWanted = () => this.#requireWanted(isAbandoned);
     return rangeInSlices(this.#state, request, this.sharing.reads, account, requireWanted, (scan, held, state) =>
-      scanOrStream(state, scan, held, this.#streamContext(header, held.account)),
+      header
+        ? scanOrStream(state, scan, held, this.#streamContext(header, held.account))
+        : scanInSlices(scan, held, { packs, isCopied: !packs }),
     );
   }
 
@@ -158,91 +155,43 @@ export class Store {
     return this.#writes.put(request);
   }
 
-  /** Deletes a range synchronously, however many keys it has. */
-  deleteRange(request: DeleteRangeRequest): DeleteRangeResult {
-    return allAtOnce(this.deleteRangeSliced(request));
-  }
-
   /**
    * Deletes a range in slices; the generator returns the result. Until then readers see none of it, nothing else may be
    * written, and there are no commits.
    */
-  deleteRangeSliced(request: DeleteRangeRequest): Generator<void, DeleteRangeResult> {
+  deleteRangeSliced(request: DeleteRangeRequest): Slices<DeleteRangeResult> {
     return this.#writes.deleteRange(request);
   }
 
   /**
-   * Runs a txn synchronously, whatever it reads or deletes. Throws the same errors as its operations, before anything
-   * changes.
+   * Runs a txn with the conditions of {@link deleteRangeSliced}. Throws the same errors as its operations, before
+   * anything changes. Unless `isAwaited`, nobody wants the result: the revisions of its ranges are checked, but their
+   * results are empty.
    */
-  txn(request: TxnRequest): TxnResult {
-    return allAtOnce(this.writeTxnSliced(request));
-  }
-
-  /**
-   * The same in slices, with the conditions of {@link deleteRangeSliced}. Unless `isAwaited`, nobody wants the result:
-   * the revisions of its ranges are checked, but their results are empty.
-   */
-  writeTxnSliced(request: TxnRequest, isAwaited = true): Generator<void, TxnResult> {
+  writeTxnSliced(request: TxnRequest, { isAwaited = true }: { readonly isAwaited?: boolean } = {}): Slices<TxnResult> {
     return this.#writes.txn(request, isAwaited);
   }
 
   /**
-   * Runs a txn without the cost of slices if it is a put under one condition that holds, as nearly all of Kubernetes'
-   * are. Returns undefined for any other, without effect.
+   * Runs a txn that only reads, like {@link rangeSliced}. Throws or rejects with the same errors as its operations, or
+   * `too-many-operations` if its comparisons need too many keys.
    */
-  guardedPut(request: TxnRequest): TxnResult | undefined {
-    return this.#writes.guardedPut(request);
-  }
-
-  /**
-   * Runs a txn that only reads, without blocking the event loop. Throws or rejects with the same errors as its
-   * operations, or `too-many-operations` if its comparisons need too many keys. The time is charged to `account`. For
-   * `packs` see {@link RangeResult.packed}.
-   */
-  readTxnSliced(
-    request: TxnRequest,
-    isAbandoned: () => boolean = neverAbandoned,
-    account?: Account,
-    packs = false,
-  ): TxnResult | Promise<TxnResult> {
-    const requireWanted = () => this.#requireWanted(isAbandoned);
-    const read = (held: HeldBytes) => runReadTxn(this.#txnHost, request, held, packs) as Slices<TxnResult>;
-    return this.sharing.reads.run(read, account, requireWanted);
-  }
-
-  /** The same with a large response as in {@link rangeStreamed}. */
-  readTxnStreamed(
-    request: TxnRequest,
-    header: AnswerHeader,
-    isAbandoned: () => boolean = neverAbandoned,
-    account?: Account,
-  ): TxnResult | StreamedResult | Promise<TxnResult | StreamedResult> {
+  readTxnSliced(request: TxnRequest, options: StreamOptions): Streamable<TxnResult>;
+  readTxnSliced(request: TxnRequest, options?: ReadOptions): TxnResult | Promise<TxnResult>;
+  readTxnSliced(request: TxnRequest, options: Partial<StreamOptions> = {}): Streamable<TxnResult> {
+    const { isAbandoned, account, header, packs = header !== undefined } = options;
     const read = (held: HeldBytes) =>
-      runReadTxn(this.#txnHost, request, held, true, this.#streamContext(header, held.account));
+      runReadTxn(this.#txnHost, request, held, packs, header && this.#streamContext(header, held.account));
     return this.sharing.reads.run(read, account, () => this.#requireWanted(isAbandoned));
   }
 
   /**
-   * Checks a txn that writes before it enters the log, since all other writes wait while it is applied. Returns the
-   * time that its reads take, or their share of memory, as a number of keys.
+   * Checks a txn that writes, or a deletion, before it enters the log, since all other writes wait while it is applied.
+   * Returns the time that its reads take, or the share of memory of its response, as a number of keys. Only a long
+   * check returns a promise, and is charged to `account`.
    *
-   * @throws StoreError `too-many-operations`, `answer-beyond-memory`, `deletion-beyond-memory`
+   * @throws StoreError `too-many-operations`, `answer-too-large`, `answer-beyond-memory`, `deletion-beyond-memory`
    */
-  requireFewReads(request: TxnRequest): number {
-    return allAtOnce(checkWrite(this.#state, { case: 'requestTxn', value: request }, this.sharing));
-  }
-
-  /**
-   * Checks a deletion before it enters the log. Returns what its answer costs, in the same unit.
-   *
-   * @throws StoreError `answer-too-large`, `answer-beyond-memory`, `deletion-beyond-memory`
-   */
-  requireSendableDeletion(request: DeleteRangeRequest): number {
-    return allAtOnce(checkWrite(this.#state, { case: 'requestDeleteRange', value: request }, this.sharing));
-  }
-
-  /** Makes either check in slices. Only a long one returns a promise, and is charged to `account`. */
   checkWrite(request: RequestOp['request'], account?: Account): number | Promise<number> {
     const slices = checkWrite(this.#state, request, this.sharing);
     const { done, value } = slices.next();
@@ -250,13 +199,11 @@ export class Store {
     return done ? value : this.sharing.reads.run(() => slices, account, requireWanted);
   }
 
-  /** Deletes a revoked lease's keys in one revision, and returns it. Keys have one character for each byte. */
-  deleteKeys(keys: readonly string[]): number {
-    return allAtOnce(this.deleteKeysSliced(keys));
-  }
-
-  /** The same in slices, with the conditions of {@link deleteRangeSliced}. */
-  deleteKeysSliced(keys: readonly string[]): Generator<void, number> {
+  /**
+   * Deletes a revoked lease's keys in one revision, and returns it, with the conditions of {@link deleteRangeSliced}.
+   * Keys have one character for each byte.
+   */
+  deleteKeysSliced(keys: readonly string[]): Slices<number> {
     return this.#writes.deleteKeys(keys);
   }
 
@@ -285,8 +232,8 @@ export class Store {
     for (const listener of this.#restoreListeners.all) listener();
   }
 
-  /** Adds up what keys take in the database at the current revision, in slices. The time is charged to `account`. */
-  usage(query: UsageQuery = {}, isAbandoned?: () => boolean, account?: Account): CountedUsage | Promise<CountedUsage> {
+  /** Adds up what keys take in the database at the current revision, in slices. */
+  usage(query: UsageQuery = {}, { isAbandoned, account }: ReadOptions = {}): CountedUsage | Promise<CountedUsage> {
     const requireWanted = () => this.#requireWanted(isAbandoned);
     return this.sharing.reads.run(() => countLatestUsage(this.#state, query), account, requireWanted);
   }

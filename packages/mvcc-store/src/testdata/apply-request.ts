@@ -18,7 +18,7 @@ import {
 } from '../result/encode-response.ts';
 import { StoreError } from '../store-error.ts';
 import type { StoreRequest } from './random-requests.ts';
-import { settle, type TestStore } from './test-store.ts';
+import { settle, type TestStore, written } from './test-store.ts';
 
 /** A response header without identity, for comparing responses of different members. */
 export const anybody = { clusterId: 0n, memberId: 0n, raftTerm: 0 };
@@ -42,9 +42,9 @@ async function answer({ store, clock, leases }: TestStore, request: StoreRequest
     case 'put':
       return PutResponse.decode(encodePutResponse(anybody, store.put(request.request)));
     case 'deleteRange':
-      return DeleteRangeResponse.decode(encodeDeleteRangeResponse(anybody, store.deleteRange(request.request)));
+      return DeleteRangeResponse.decode(encodeDeleteRangeResponse(anybody, written(store.deleteRangeSliced(request.request))));
     case 'txn':
-      return TxnResponse.decode(encodeTxnResponse(anybody, store.txn(request.request)));
+      return TxnResponse.decode(encodeTxnResponse(anybody, written(store.writeTxnSliced(request.request))));
     case 'compact':
       await settle(clock, store.compact(request.revision).done);
       return { compacted: request.revision };
@@ -57,7 +57,7 @@ async function answer({ store, clock, leases }: TestStore, request: StoreRequest
     case 'revoke': {
       const keys = leases.take(request.lease);
       if (keys === undefined) return { error: 'etcdserver: requested lease not found' };
-      const revision = store.deleteKeys(keys);
+      const revision = written(store.deleteKeysSliced(keys));
       leases.remove(request.lease);
       return { revision };
     }

@@ -1,3 +1,5 @@
+import { assert } from '@quorate/ports';
+import { SlicedWork, type Slices } from '@quorate/scheduler';
 import { Database } from '@quorate/bbolt';
 import { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { Backend } from '../backend/backend.ts';
@@ -89,6 +91,13 @@ export async function openTestStore(
       return openTestStore({ ...options, ...reopenOptions }, database, leases);
     },
   };
+}
+
+/** Runs a write to its end at once. It must not need a slow disk. */
+export function written<Result>(slices: Slices<Result>): Result {
+  const work = new SlicedWork(slices);
+  while (!work.step()) assert(work.wait === undefined, 'the write waits for nothing');
+  return work.result;
 }
 
 /** Advances the clock until a promise is settled. */

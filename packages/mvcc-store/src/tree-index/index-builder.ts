@@ -1,3 +1,4 @@
+import type { Computation } from '@quorate/scheduler';
 import { KeyEntries } from './key-entries.ts';
 import { KeyHints } from './key-hints.ts';
 import { OrderedTree } from './ordered-tree.ts';
@@ -56,7 +57,7 @@ export class IndexBuilder {
   }
 
   /** Sorts the keys, in slices, and returns the index. The builder must not be used again. */
-  *build(): Generator<void, TreeIndex> {
+  *build(): Computation<TreeIndex> {
     const keys = this.#keys;
     const entries = this.#entries.subarray(0, this.#count);
     yield* sortByKey(keys, entries);
@@ -65,7 +66,7 @@ export class IndexBuilder {
   }
 
   /** Joins each negative entry to the one before it, which has the key's earlier revisions. Returns how many remain. */
-  *#joinEqual(entries: Int32Array): Generator<void, number> {
+  *#joinEqual(entries: Int32Array): Computation<number> {
     const keys = this.#keys;
     let count = 0;
     let workLeft = indexSortEntries.max;

@@ -1,4 +1,5 @@
 import { assert, knob } from '@quorate/ports';
+import type { Computation } from '@quorate/scheduler';
 import type { KeyEntries } from './key-entries.ts';
 import { indexNodeKeys, KeyList } from './key-list.ts';
 import { RecordMemory } from './record-memory.ts';
@@ -84,7 +85,7 @@ export class OrderedTree {
   }
 
   /** Builds a tree of entries that are in key order, in slices. */
-  static *of(keys: KeyEntries, sorted: Int32Array): Generator<void, OrderedTree> {
+  static *of(keys: KeyEntries, sorted: Int32Array): Computation<OrderedTree> {
     const tree = new OrderedTree(keys);
     if (sorted.length === 0) return tree;
     tree.#freeLeaf(tree.#root as Leaf);
@@ -231,7 +232,7 @@ export class OrderedTree {
     return count;
   }
 
-  *#build(sorted: Int32Array): Generator<void, Leaf | Branch> {
+  *#build(sorted: Int32Array): Computation<Leaf | Branch> {
     let nodes: (Leaf | Branch)[] = [];
     let lowest: number[] = [];
     let previous: Leaf | undefined;

@@ -1,4 +1,5 @@
 import { knob } from '@quorate/ports';
+import type { Computation } from '@quorate/scheduler';
 import type { KeyEntries } from './key-entries.ts';
 
 /** Up to this size, a group is sorted by insertion, which takes less time than a call of the engine's sort. */
@@ -23,7 +24,7 @@ interface Group {
  * lower half. It visits no keys, so this is several times as fast as sorting with a comparison. That sort cannot
  * pause, so a group that is too large for one slice gets a radix sort.
  */
-export function* sortByKey(keys: KeyEntries, entries: Int32Array): Generator<void, void> {
+export function* sortByKey(keys: KeyEntries, entries: Int32Array): Computation<void> {
   const sorting = new Sorting(keys, entries);
   let sorted = 0;
   for (let group = sorting.groups.pop(); group !== undefined; group = sorting.groups.pop()) {
@@ -40,7 +41,7 @@ export function* sortByKey(keys: KeyEntries, entries: Int32Array): Generator<voi
 }
 
 /** Calls `step` for consecutive parts of the positions up to `length`, and pauses after each. */
-function* inParts(length: number, step: (from: number, to: number) => void): Generator<void, void> {
+function* inParts(length: number, step: (from: number, to: number) => void): Computation<void> {
   for (let from = 0; from < length; from += indexSortEntries.max) {
     step(from, Math.min(length, from + indexSortEntries.max));
     yield;
@@ -93,7 +94,7 @@ class Sorting {
     this.#reorder(0, length, length);
   }
 
-  *inSlices(length: number): Generator<void, void> {
+  *inSlices(length: number): Computation<void> {
     yield* inParts(length, (from, to) => this.#findDifference(from, to));
     yield* inParts(length, (from, to) => this.#takeWords(from, to));
     if (!this.#isAnyKeyLeft) yield* inParts(length, (from, to) => this.#takeLengths(from, to));
@@ -165,7 +166,7 @@ class Sorting {
 }
 
 /** Copies pairs in the order of one byte of their second word. Pairs with the same byte keep their order. */
-function* sortByByte(source: Uint32Array, target: Uint32Array, length: number, shift: number): Generator<void, void> {
+function* sortByByte(source: Uint32Array, target: Uint32Array, length: number, shift: number): Computation<void> {
   const next = new Uint32Array(257);
   yield* inParts(length, (from, to) => {
     for (let at = from; at < to; at++) (next[(((source[at * 2 + 1] as number) >>> shift) & 0xff) + 1] as number)++;

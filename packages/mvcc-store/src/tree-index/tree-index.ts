@@ -1,5 +1,6 @@
 import { assert, knob } from '@quorate/ports';
 import { keyAfter } from '@quorate/protocol/conventions';
+import type { Computation } from '@quorate/scheduler';
 import type { KeptRevisions } from './kept-revisions.ts';
 import { KeyEntries } from './key-entries.ts';
 import { KeyHints } from './key-hints.ts';
@@ -130,7 +131,7 @@ export class TreeIndex {
    * may be written in between. Adds the versions up to `revision` that it keeps to `kept`, at most one for each key
    * there is at the beginning. The generator returns whether there were any.
    */
-  *compact(revision: number, kept?: KeptRevisions): Generator<void, boolean> {
+  *compact(revision: number, kept?: KeptRevisions): Computation<boolean> {
     const { entries, meters } = this;
     let keptAny = false;
     for (const slice of this.#slices()) {
@@ -155,7 +156,7 @@ export class TreeIndex {
    * Whether a compaction at `revision` would keep any version other than tombstones. Works in slices; the generator
    * returns the result.
    */
-  *keepsAny(revision: number): Generator<void, boolean> {
+  *keepsAny(revision: number): Computation<boolean> {
     for (const slice of this.#slices()) {
       if (slice.some((entry) => this.entries.isAliveAt(entry, revision))) return true;
       yield;

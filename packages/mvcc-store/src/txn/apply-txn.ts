@@ -9,7 +9,7 @@ import { type StreamContext, StreamedResponse } from '../range/streamed-response
 import type { OperationResult, RangeResult, TxnResult } from '../result/results.ts';
 import { measureAhead } from '../result/versions-size.ts';
 import type { StoreState } from '../state/store-state.ts';
-import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
+import type { WorkSlice } from '../state/work-slice.ts';
 import type { LeaseKeeper } from '../store/store-options.ts';
 import { StoreError } from '../store-error.ts';
 import { applyDeleteRange, applyPut, requireKeyToKeep, requireLease } from '../write/apply-write.ts';
@@ -33,7 +33,7 @@ export function* decideTxn(
   request: TxnRequest,
   revision: number,
   slice: WorkSlice,
-): StoreSlices<DecidedTxn> {
+): Slices<DecidedTxn> {
   let succeeded = true;
   for (let at = 0; succeeded && at < request.compare.length; at++) {
     const compare = request.compare[at] as Compare;
@@ -68,7 +68,7 @@ export function* checkTxn(
   txn: DecidedTxn,
   slice: WorkSlice,
   readsRanges = true,
-): StoreSlices<void> {
+): Slices<void> {
   let nestedSeen = 0;
   for (let at = 0; at < txn.operations.length; at++) {
     const request = txn.operations[at]?.request;
@@ -146,12 +146,7 @@ export function* readTxn(
 }
 
 /** Runs the operations in order, in slices. Each sees the writes of those before it. Returns the result at the end. */
-export function* runTxn(
-  state: StoreState,
-  writing: Writing,
-  txn: DecidedTxn,
-  readsRanges: boolean,
-): StoreSlices<TxnResult> {
+export function* runTxn(state: StoreState, writing: Writing, txn: DecidedTxn, readsRanges: boolean): Slices<TxnResult> {
   const responses: OperationResult[] = [];
   let nestedSeen = 0;
   /** Shared by all puts that return nothing else, because they have the same revision. */
@@ -193,7 +188,7 @@ export function* runTxn(
 }
 
 /** Reads a range as part of a write. Nothing else is written meanwhile, so it needs no pin. */
-function* readWithin(scan: RangeScan, slice: WorkSlice): StoreSlices<RangeResult> {
+function* readWithin(scan: RangeScan, slice: WorkSlice): Slices<RangeResult> {
   for (let isRead = false; !isRead; ) {
     if (slice.isOver) yield* slice.pause();
     yield* slice.fetch(() => scan.fetch(rangeSliceKeys.max, undefined));

@@ -1,19 +1,15 @@
 import { type Compare, CompareResult, CompareTarget, emptyBytes, KeyValue } from '@quorate/protocol';
+import type { Slices } from '@quorate/scheduler';
 import { readVersion } from '../range/range-scan.ts';
 import type { StoreState } from '../state/store-state.ts';
-import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
+import type { WorkSlice } from '../state/work-slice.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 
 /** Stands in for a missing key in comparisons. */
 const missing: KeyValue = KeyValue.create();
 
 /** Whether a comparison holds for every key in its range. An empty range counts as a missing key. */
-export function* rangeHolds(
-  state: StoreState,
-  compare: Compare,
-  revision: number,
-  slice: WorkSlice,
-): StoreSlices<boolean> {
+export function* rangeHolds(state: StoreState, compare: Compare, revision: number, slice: WorkSlice): Slices<boolean> {
   const { key, rangeEnd, target } = compare;
   const readsValues = target === CompareTarget.Value || target === CompareTarget.Lease;
   let isEmpty = true;

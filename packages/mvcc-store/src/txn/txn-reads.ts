@@ -6,11 +6,12 @@ import {
   type RequestOp,
   type TxnRequest,
 } from '@quorate/protocol';
+import type { Computation } from '@quorate/scheduler';
 import { type AnswerRoom, costOfAnswer, keysReadMax } from '../range/answer-size.ts';
 import { isReordered, needsAll } from '../range/range-order.ts';
 import { requireKnownOrder } from '../range/range-scan.ts';
 import type { StoreState } from '../state/store-state.ts';
-import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
+import type { WorkSlice } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 import { visibleBytes } from '../tree-index/visible-bytes.ts';
@@ -40,7 +41,7 @@ export function* requireFewReads(
   writes: boolean,
   slice: WorkSlice,
   memory?: AnswerRoom,
-): StoreSlices<number> {
+): Computation<number> {
   const budget = new ReadBudget(state);
   yield* budget.charge(request, writes, slice);
   for (const range of budget.ranges) yield* budget.chargeKeys(range, slice);
@@ -75,7 +76,7 @@ class ReadBudget {
     return keysReadMax - this.#keysLeft;
   }
 
-  *charge({ compare, success, failure }: TxnRequest, writes: boolean, slice: WorkSlice): StoreSlices<void> {
+  *charge({ compare, success, failure }: TxnRequest, writes: boolean, slice: WorkSlice): Computation<void> {
     for (let at = 0; at < compare.length; at++) {
       if (slice.isOver) yield* slice.pause();
       slice.spend(1);
@@ -142,7 +143,7 @@ class ReadBudget {
     });
   }
 
-  *chargeKeys(range: ReadRange, slice: WorkSlice): StoreSlices<void> {
+  *chargeKeys(range: ReadRange, slice: WorkSlice): Computation<void> {
     let read = 0;
     yield* slice.measure(range, (bytes) => {
       this.#spend(range.keyCost, bytes, range.isAnswered);

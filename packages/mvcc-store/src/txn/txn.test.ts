@@ -1,9 +1,10 @@
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { OperationResult } from '../result/results.ts';
 import type { Store } from '../store/store.ts';
+import { StoreWrites } from '../store/store-writes.ts';
 import { StoreError } from '../store-error.ts';
 import { compare, put, range, remove, show, txn } from '../testdata/requests.ts';
-import { openTestStore, settle, type TestStore } from '../testdata/test-store.ts';
+import { openTestStore, settle, type TestStore, written } from '../testdata/test-store.ts';
 
 let opened: TestStore;
 let store: Store;
@@ -18,7 +19,7 @@ beforeEach(async () => {
 });
 
 const error = (code: string) => expect.objectContaining({ code });
-const holds = (...compares: Parameters<typeof txn>[0]) => store.txn(txn(compares, [])).succeeded;
+const holds = (...compares: Parameters<typeof txn>[0]) => written(store.writeTxnSliced(txn(compares, []))).succeeded;
 
 /** Responses in a readable form. */
 const read = (responses: readonly OperationResult[]): unknown[] => responses.map(readOne);
@@ -48,7 +49,7 @@ it('a put under one condition takes a shorter path with the same outcome', async
       result = error;
     }
     const { puts, putBytes, ranges, txns } = of.counters;
-    return [result, puts, putBytes, ranges, txns, of.txn(txn([], [range('a', 'z')]))];
+    return [result, puts, putBytes, ranges, txns, written(of.writeTxnSliced(txn([], [range('a', 'z')])))];
   };
   const guards = [
     ...[compare('a', 'mod', '>', 0), compare('a', 'mod', '=', 1), compare('a', 'value', '!=', 'none')],
@@ -57,23 +58,24 @@ it('a put under one condition takes a shorter path with the same outcome', async
   ];
   const options = [{}, { prevKv: true }, { lease: 5n }, { lease: 6n }, { ignoreLease: true }];
   const puts = options.flatMap((each) => [put('a', 'new', each), put('c', 'new', each)]);
-  let shortened = 0;
+  const plainPuts = vi.spyOn(StoreWrites.prototype, 'put');
+  onTestFinished(() => plainPuts.mockRestore());
   for (const request of guards.flatMap((guard) => puts.map((each) => txn([guard], [each], [range('a')])))) {
-    const short = () => {
-      const result = store.guardedPut(request);
-      if (result !== undefined) shortened++;
-      return result ?? store.txn(request);
-    };
-    expect(outcome(store, short)).toEqual(outcome(other.store, () => other.store.txn(request)));
+    // With its condition twice, it takes the general path.
+    const general = { ...request, compare: [...request.compare, ...request.compare] };
+    const expected = outcome(other.store, () => written(other.store.writeTxnSliced(general)));
+    expect(outcome(store, () => written(store.writeTxnSliced(request)))).toEqual(expected);
   }
-  expect(shortened).toBe(32);
+  expect(plainPuts).toHaveReturnedTimes(32);
 });
 
 it('a range with an order that etcd does not know is refused before anything is written', () => {
   const { revision } = store;
   const unknown = range('a', '', { sortOrder: 9 as 0 });
   for (const operation of [unknown, txn([], [unknown])]) {
-    expect(() => store.txn(txn([], [put('new', '1'), operation]))).toThrow(error('invalid-sort-option'));
+    expect(() => written(store.writeTxnSliced(txn([], [put('new', '1'), operation])))).toThrow(
+      error('invalid-sort-option'),
+    );
   }
   expect(store.revision).toBe(revision);
   expect(store.range(range('new')).count).toBe(0);
@@ -91,7 +93,9 @@ it('a failure after a partial write is fatal', () => {
   };
   const request = put('b', 'w', { lease: 5n });
   expect(() => store.put(request)).toThrow('after part of it was written');
-  expect(() => store.txn(txn([], [put('a', 'w'), request]))).toThrow('after part of it was written');
+  expect(() => written(store.writeTxnSliced(txn([], [put('a', 'w'), request])))).toThrow(
+    'after part of it was written',
+  );
 });
 
 it('every target is compared with every operator', () => {
@@ -121,7 +125,7 @@ it('a missing key compares as zero; conditions on its value fail', () => {
   expect(holds(compare('q', 'mod', '!=', 0))).toBe(false);
   expect(holds(compare('q', 'lease', '=', 0n))).toBe(true);
   for (const result of ['=', '!=', '<', '>'] as const) expect(holds(compare('q', 'value', result, ''))).toBe(false);
-  store.deleteRange(remove('a'));
+  written(store.deleteRangeSliced(remove('a')));
   expect(holds(compare('a', 'create', '=', 0))).toBe(true);
 });
 
@@ -145,13 +149,17 @@ it('a number of another target counts as zero, and an unknown operator holds', (
 it('without conditions, the success branch runs; otherwise all must hold', () => {
   expect(holds()).toBe(true);
   const both = [compare('a', 'version', '=', 2), compare('b', 'version', '=', 2)];
-  const { succeeded, responses, revision } = store.txn(txn(both, [put('s')], [put('f'), range('b')]));
+  const { succeeded, responses, revision } = written(
+    store.writeTxnSliced(txn(both, [put('s')], [put('f'), range('b')])),
+  );
   expect([succeeded, read(responses), revision]).toEqual([false, ['put at 5', 'b=y c3 m3 v1 lease 5'], 5]);
 });
 
 it('operations see the writes of earlier ones, and share one revision', () => {
-  const { responses, revision } = store.txn(
-    txn([], [range('a'), put('c', '1'), range('c'), remove('a'), range('a'), put('d', '2'), range('a', 'z')]),
+  const { responses, revision } = written(
+    store.writeTxnSliced(
+      txn([], [range('a'), put('c', '1'), range('c'), remove('a'), range('a'), put('d', '2'), range('a', 'z')]),
+    ),
   );
   expect(read(responses)).toEqual([
     'a=z c2 m4 v2',
@@ -171,23 +179,23 @@ it('operations see the writes of earlier ones, and share one revision', () => {
 });
 
 it('a txn that changes nothing leaves the revision, deletions of nothing included', () => {
-  const { revision, responses } = store.txn(txn([], [range('a'), remove('q'), txn([], [])]));
+  const { revision, responses } = written(store.writeTxnSliced(txn([], [range('a'), remove('q'), txn([], [])])));
   expect([revision, read(responses)]).toEqual([4, ['a=z c2 m4 v2', 'deleted 0 at 4', [true]]]);
   expect(store.revision).toBe(4);
-  const changed = store.txn(txn([], [put('q'), remove('nothing')]));
+  const changed = written(store.writeTxnSliced(txn([], [put('q'), remove('nothing')])));
   expect(read(changed.responses)).toEqual(['put at 5', 'deleted 0 at 5']);
 });
 
 it('nested conditions are evaluated before anything runs', () => {
   const inner = txn([compare('c', 'version', '=', 0)], [put('d', 'was missing')], [put('d', 'was there')]);
-  const { responses } = store.txn(txn([], [put('c', '1'), inner, range('d')]));
+  const { responses } = written(store.writeTxnSliced(txn([], [put('c', '1'), inner, range('d')])));
   expect(read(responses)).toEqual(['put at 5', [true, 'put at 5'], 'd=was missing c5 m5 v1']);
 });
 
 it('txns nest deeply, each with its own outcome', () => {
   const innermost = txn([compare('a', 'version', '=', 99)], [], [put('deep', '1')]);
   const middle = txn([], [innermost, range('deep')]);
-  const { responses } = store.txn(txn([], [middle, txn([], [remove('deep')]), range('deep')]));
+  const { responses } = written(store.writeTxnSliced(txn([], [middle, txn([], [remove('deep')]), range('deep')])));
   expect(read(responses)).toEqual([[true, [false, 'put at 5'], 'deep=1 c5 m5 v1'], [true, 'deleted 1 at 5'], '']);
 });
 
@@ -195,7 +203,7 @@ it('errors are found before anything runs', async () => {
   const refused =
     (...operations: Parameters<typeof txn>[1]) =>
     () =>
-      store.txn(txn([], operations));
+      written(store.writeTxnSliced(txn([], operations)));
   expect(refused(put('c'), range('a', '', { revision: 5 }))).toThrow(error('future-revision'));
   expect(refused(put('c'), put('d', '', { lease: 77n }))).toThrow(error('lease-not-found'));
   expect(refused(put('c'), put('q', '', { ignoreValue: true }))).toThrow(error('key-not-found'));
@@ -211,18 +219,20 @@ it('errors are found before anything runs', async () => {
 
 it('errors in the branch that does not run are ignored', () => {
   const faulty = [put('d', '', { lease: 77n }), range('a', '', { revision: 99 })];
-  expect(store.txn(txn([], [put('c')], faulty)).succeeded).toBe(true);
+  expect(written(store.writeTxnSliced(txn([], [put('c')], faulty))).succeeded).toBe(true);
 });
 
 it('if a put has two errors, the unknown lease is reported first, also in a txn', () => {
   const faulty = put('q', '', { ignoreValue: true, lease: 77n });
   expect(() => store.put(faulty)).toThrow(error('lease-not-found'));
-  expect(() => store.txn(txn([], [faulty]))).toThrow(error('lease-not-found'));
+  expect(() => written(store.writeTxnSliced(txn([], [faulty])))).toThrow(error('lease-not-found'));
 });
 
 it('ranges in a txn support limits, orders and old revisions', () => {
-  const { responses } = store.txn(
-    txn([], [range('a', 'z', { limit: 1 }), range('a', '', { revision: 2 }), range('a', 'z', { countOnly: true })]),
+  const { responses } = written(
+    store.writeTxnSliced(
+      txn([], [range('a', 'z', { limit: 1 }), range('a', '', { revision: 2 }), range('a', 'z', { countOnly: true })]),
+    ),
   );
   expect(responses.map(({ value }) => value)).toMatchObject([
     { more: true, count: 2 },

@@ -3,7 +3,7 @@ import { DeleteRangeRequest, type KeyUsage, KeyValue, PutRequest, prefixEnd } fr
 import { isTombstoneKey, mainOf, prefixLength } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import type { Store } from '../store/store.ts';
-import { bytes, openTestStore, printedSeed, settle, text } from '../testdata/test-store.ts';
+import { bytes, openTestStore, printedSeed, settle, text, written } from '../testdata/test-store.ts';
 
 const rounds = process.env.QUORATE_CASES === 'many' ? 200 : 6;
 
@@ -80,8 +80,9 @@ it('agrees with the records after random writes, compactions, restarts and snaps
       const key = bytes(known[random.below(known.length)] as string);
       const dice = random.below(100);
       if (dice < 70) store.put(PutRequest.create({ key, value: new Uint8Array(largeBytes() ?? random.below(300)) }));
-      else if (dice < 82) store.deleteRange(DeleteRangeRequest.create({ key }));
-      else if (dice < 85) store.deleteRange(DeleteRangeRequest.create({ key, rangeEnd: prefixEnd(key) }));
+      else if (dice < 82) written(store.deleteRangeSliced(DeleteRangeRequest.create({ key })));
+      else if (dice < 85)
+        written(store.deleteRangeSliced(DeleteRangeRequest.create({ key, rangeEnd: prefixEnd(key) })));
       else if (dice < 90) {
         const revision = store.revision - random.below(2) * random.below(20);
         if (revision > Math.max(store.compactRevision, 0)) await settle(clock, store.compact(revision).done);
@@ -134,7 +135,7 @@ it('counts one revision while keys are written, deleted and compacted between it
   const counting = store.usage();
   expect(counting).toBeInstanceOf(Promise);
   put(99_999);
-  store.deleteRange(DeleteRangeRequest.create({ key: bytes('k/9'), rangeEnd: bytes('l') }));
+  written(store.deleteRangeSliced(DeleteRangeRequest.create({ key: bytes('k/9'), rangeEnd: bytes('l') })));
   const { done } = store.compact(store.revision);
   const { total } = await settle(clock, Promise.resolve(counting));
   expect(total).toMatchObject(expected);

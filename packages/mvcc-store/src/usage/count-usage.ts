@@ -1,4 +1,5 @@
 import { emptyBytes, type KeyUsage } from '@quorate/protocol';
+import type { Computation } from '@quorate/scheduler';
 import type { StoreState } from '../state/store-state.ts';
 import type { KeyEntries } from '../tree-index/key-entries.ts';
 import { olderNumbers } from '../tree-index/older-revisions.ts';
@@ -42,7 +43,7 @@ export interface CountedUsage {
  * database. It also has the keys in order, so a prefix is complete when the next one begins, and only the largest are
  * kept. The caller must keep compactions beyond `revision` away.
  */
-export function* countUsage(index: TreeIndex, revision: number, query: UsageQuery): Generator<void, CountedUsage> {
+export function* countUsage(index: TreeIndex, revision: number, query: UsageQuery): Computation<CountedUsage> {
   const { prefix = emptyBytes, within = [{ start: emptyBytes, end: undefined }], growthSince = revision } = query;
   const { entries } = index;
   const limit = query.limit !== undefined && query.limit > 0 ? Math.min(query.limit, limitMax) : limitDefault;
@@ -70,7 +71,7 @@ export function* countUsage(index: TreeIndex, revision: number, query: UsageQuer
 }
 
 /** The same at the current revision of a store. Compactions wait for it. */
-export function* countLatestUsage(state: StoreState, query: UsageQuery): Generator<void, CountedUsage> {
+export function* countLatestUsage(state: StoreState, query: UsageQuery): Computation<CountedUsage> {
   const { index, pins, revision, compactRevision } = state;
   const release = pins.pin(Math.max(Math.min(query.growthSince ?? revision, revision), compactRevision));
   try {

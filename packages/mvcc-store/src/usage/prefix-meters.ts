@@ -1,4 +1,5 @@
 import { startsWith } from '@quorate/protocol/conventions';
+import type { Computation } from '@quorate/scheduler';
 import type { KeyEntries } from '../tree-index/key-entries.ts';
 import type { IndexMeters, TreeIndex } from '../tree-index/tree-index.ts';
 import { storedBytes, storedBytesAt } from './stored-bytes.ts';
@@ -17,7 +18,7 @@ export class PrefixMeters implements IndexMeters {
   }
 
   /** Counts the keys of an index that is not in use yet, in slices, and sets its meters. */
-  static *attach(index: TreeIndex, prefixes: readonly Uint8Array[]): Generator<void, void> {
+  static *attach(index: TreeIndex, prefixes: readonly Uint8Array[]): Computation<void> {
     const meters = new PrefixMeters(index.entries, prefixes);
     for (const prefix of prefixes) {
       let bytes = 0;

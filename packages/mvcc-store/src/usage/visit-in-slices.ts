@@ -1,6 +1,7 @@
 import { knob } from '@quorate/ports';
 import { isOpenEnd, prefixEnd } from '@quorate/protocol';
 import { keyAfter } from '@quorate/protocol/conventions';
+import type { Computation } from '@quorate/scheduler';
 import type { TreeIndex } from '../tree-index/tree-index.ts';
 
 /** A slice takes less than a millisecond, and its entries fit in the processor's cache. */
@@ -26,7 +27,7 @@ export function* visitInSlices(
   index: TreeIndex,
   span: KeySpan,
   visit: (slice: readonly number[]) => void,
-): Generator<void, void> {
+): Computation<void> {
   const { entries } = index;
   for (let start = span.start; ; yield) {
     const slice: number[] = [];

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Backend } from '../backend/backend.ts';
 import { Listener } from '../testdata/listener.ts';
 import { put, remove } from '../testdata/requests.ts';
-import { openTestStore, settle } from '../testdata/test-store.ts';
+import { openTestStore, settle, written } from '../testdata/test-store.ts';
 import { WatchHub } from './watch-hub.ts';
 
 const keys = Array.from({ length: 40 }, (_, at) => `k${10 + at}`);
@@ -38,7 +38,7 @@ async function openFilled() {
 it('a revision that is published over several turns arrives whole, also if it is overwritten and compacted', async () => {
   const { store, clock, hub, listen } = await openFilled();
   const listener = listen();
-  store.deleteRange(remove('k', 'l'));
+  written(store.deleteRangeSliced(remove('k', 'l')));
   hub.flush();
   expect(listener.take()).toEqual([]);
   expect(listener.source.progressRevision(0n)).toBe(revision - 1);
@@ -60,7 +60,7 @@ it('a revision that is published over several turns arrives whole, also if it is
 
 it('a watcher that has begun to catch up over a revision gets all of it, although it is compacted meanwhile', async () => {
   const { store, clock, listen, later } = await openFilled();
-  store.deleteRange(remove('k', 'l'));
+  written(store.deleteRangeSliced(remove('k', 'l')));
   store.put(put('other'));
   const listener = listen(revision);
   let heardBefore: string[] | undefined;
@@ -77,10 +77,10 @@ it('a watcher that has begun to catch up over a revision gets all of it, althoug
 it.each([0, revision])('a snapshot in the middle of a revision leaves a watcher from %i all of it', async (start) => {
   const { store, clock, listen, later } = await openFilled();
   const donor = await openFilled();
-  donor.store.deleteRange(remove('k', 'l'));
+  written(donor.store.deleteRangeSliced(remove('k', 'l')));
   await settle(donor.clock, donor.store.backend.close());
   const listener = start === 0 ? listen() : undefined;
-  store.deleteRange(remove('k', 'l'));
+  written(store.deleteRangeSliced(remove('k', 'l')));
   const heard = listener ?? listen(start);
   const restored = Promise.withResolvers<string[]>();
   store.onRestore(() => restored.resolve(heard.take()));
@@ -109,18 +109,18 @@ it('many watchers of a key are served over several turns, and a request for prog
 it('writes go on while a large revision is published, but not so fast that the watchers stay behind', async () => {
   const { store, clock, hub, listen } = await openFilled();
   const listener = listen();
-  store.deleteRange(remove('k', 'l'));
+  written(store.deleteRangeSliced(remove('k', 'l')));
   const write = async () => {
-    let written = 0;
-    for (; listener.heard.length === 0; written++) {
+    let puts = 0;
+    for (; listener.heard.length === 0; puts++) {
       await hub.room();
       store.put(put('other'));
     }
-    return written;
+    return puts;
   };
-  const written = await settle(clock, write());
-  expect(written).toBeGreaterThan(keys.length / 4);
-  expect(written).toBeLessThan(keys.length);
+  const puts = await settle(clock, write());
+  expect(puts).toBeGreaterThan(keys.length / 4);
+  expect(puts).toBeLessThan(keys.length);
   expect(listener.take()).toEqual([`0@${revision}: ${deletions}`]);
 });
 
@@ -144,7 +144,7 @@ it.each([0, revision])('an event reaches each of many ranges once, for watchers 
 it('a hub that is closed in the middle of a revision lets the store close', async () => {
   const { store, clock, hub, listen } = await openFilled();
   const listener = listen();
-  store.deleteRange(remove('k', 'l'));
+  written(store.deleteRangeSliced(remove('k', 'l')));
   hub.close();
   await settle(clock, store.close());
   expect(listener.take()).toEqual([]);

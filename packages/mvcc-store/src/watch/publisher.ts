@@ -1,4 +1,5 @@
 import { type Clock, knob, mark } from '@quorate/ports';
+import type { Computation, Slices } from '@quorate/scheduler';
 import { keyTextOf } from '../history/record-reader.ts';
 import { stateOf } from '../state/store-state.ts';
 import { WorkSlice } from '../state/work-slice.ts';
@@ -63,8 +64,9 @@ export class Publisher {
   /** A sink may write, flush or close the hub. */
   #isInSink = false;
   #backlog: HistoryReader | undefined;
-  /** A delivery that is under way. Yields the cost of each watcher. */
-  #delivery: Generator<number, void> | undefined;
+  /** A delivery that is under way, and how many more watchers its current slice may serve. */
+  #delivery: Computation<void> | undefined;
+  #deliveriesLeft = 0;
   /** The latest revision that the store has reported. */
   #seenRevision: number;
 
@@ -105,7 +107,7 @@ export class Publisher {
     if (gathered < changes.length) {
       mark('changes are published over several turns');
       this.#backlog = new HistoryReader(this.#store, this.#clock, this.#fanOut, revision, gathered);
-      this.busy ??= this.#work();
+      this.#becomeBusy();
     } else if (this.gatheredEvents > 0 && !this.#flushIsDue) {
       this.#flushIsDue = true;
       this.#clock.nextTurn(() => {
@@ -120,16 +122,13 @@ export class Publisher {
     if (this.#isInSink || this.#isWithinRevision || (this.#delivery === undefined && this.#dirty.size === 0)) return;
     this.#delivery ??= this.#deliverAll();
     this.#isInSink = true;
+    this.#deliveriesLeft = deliveriesMax;
     try {
-      for (let deliveries = 0; this.#delivery !== undefined && deliveries <= deliveriesMax; ) {
-        const { done, value } = this.#delivery.next();
-        if (done) this.#delivery = undefined;
-        else deliveries += value;
-      }
+      if (this.#delivery.next().done) this.#delivery = undefined;
     } finally {
       this.#isInSink = false;
     }
-    if (this.#delivery !== undefined) this.busy ??= this.#work();
+    if (this.#delivery !== undefined) this.#becomeBusy();
   }
 
   /** Delivers what can be delivered, and drops the rest. Returns the first revision that watchers may lack. */
@@ -156,11 +155,16 @@ export class Publisher {
     return this.#backlog?.isWithinRevision === true;
   }
 
-  async #work(): Promise<void> {
+  /** Writes are slowed meanwhile, so the work is as urgent as applying them. */
+  #becomeBusy(): void {
+    this.busy ??= this.#store.sharing.turns.runUrgently(this.#work());
+  }
+
+  *#work(): Slices<void> {
     do {
-      // Writes are slowed meanwhile, so this is as urgent as applying them.
-      await this.#store.sharing.turns.next();
-      if (this.#delivery === undefined && this.#store.backend.isSlow) await this.#backlog?.fetch();
+      yield;
+      const fetched = this.#delivery === undefined && this.#store.backend.isSlow && this.#backlog?.fetch();
+      if (fetched) yield fetched;
       if (this.#delivery === undefined && this.#backlog !== undefined) this.#readBacklog(this.#backlog);
       this.flush();
       if (this.#allowance >= 1) this.#makeRoom();
@@ -258,7 +262,7 @@ export class Publisher {
     return sets;
   }
 
-  *#deliverAll(): Generator<number, void> {
+  *#deliverAll(): Computation<void> {
     const gathering = this.#gathering;
     for (const set of this.#takeGathered()) {
       const { revisions, eventCount } = set;
@@ -275,7 +279,8 @@ export class Publisher {
           watcher.nextRevision = Math.max(watcher.nextRevision, firstRevision);
           this.#delegate.missed(watcher);
         }
-        yield 1 + (delivery?.byteLength ?? 0) / bytesPerDelivery;
+        this.#deliveriesLeft -= 1 + (delivery?.byteLength ?? 0) / bytesPerDelivery;
+        if (this.#deliveriesLeft < 0) yield;
       }
       set.clear();
     }

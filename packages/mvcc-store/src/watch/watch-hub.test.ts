@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import type { Store } from '../store/store.ts';
 import { Listener, showEvent } from '../testdata/listener.ts';
 import { put, remove, txn } from '../testdata/requests.ts';
-import { openTestStore, printedSeed, settle, type TestStore } from '../testdata/test-store.ts';
+import { openTestStore, printedSeed, settle, type TestStore, written } from '../testdata/test-store.ts';
 import { WatchHub } from './watch-hub.ts';
 
 let opened: TestStore;
@@ -28,7 +28,7 @@ it('a watcher receives the changes of its key from now on', async () => {
   listener.watch(0, 'a');
   store.put(put('a', '1'));
   store.put(put('b', '2'));
-  store.deleteRange(remove('a'));
+  written(store.deleteRangeSliced(remove('a')));
   expect(await heard()).toEqual(['0@5: +a=1 3, -a 5']);
 });
 
@@ -47,7 +47,7 @@ it('ranges, open ranges and the empty key', async () => {
 it('a delete event carries the key and its revision alone', async () => {
   store.put(put('a', 'value'));
   listener.watch(0, 'a');
-  store.deleteRange(remove('a'));
+  written(store.deleteRangeSliced(remove('a')));
   await opened.clock.runTurns();
   // The event type DELETE, then a KeyValue with key and mod_revision.
   expect(Buffer.from(listener.batches[0]?.[0] as Uint8Array).toString('hex')).toBe('080112050a01611803');
@@ -55,8 +55,8 @@ it('a delete event carries the key and its revision alone', async () => {
 
 it('all events of a revision are delivered together, in write order', async () => {
   listener.watch(0, 'a', 'z');
-  store.txn(txn([], [put('c', '1'), put('a', '2'), put('b', '3')]));
-  store.deleteRange(remove('a', 'z'));
+  written(store.writeTxnSliced(txn([], [put('c', '1'), put('a', '2'), put('b', '3')])));
+  written(store.deleteRangeSliced(remove('a', 'z')));
   expect(await heard()).toEqual(['0@3: +c=1 2, +a=2 2, +b=3 2, -a 3, -b 3, -c 3']);
 });
 
@@ -76,7 +76,7 @@ it('previous values are included if there is one', async () => {
   listener.watch(1, 'a');
   listener.watch(2, 'n', '', { prevKv: true });
   store.put(put('a', 'new'));
-  store.deleteRange(remove('a'));
+  written(store.deleteRangeSliced(remove('a')));
   store.put(put('a', 'again'));
   store.put(put('n', 'first'));
   expect((await heard()).sort()).toEqual([
@@ -103,7 +103,7 @@ it('filters drop puts or deletes; an empty batch is not sent', async () => {
   listener.watch(1, 'a', '', { withoutDeletes: true });
   listener.watch(2, 'a', '', { withoutDeletes: true, withoutPuts: true });
   store.put(put('a', '1'));
-  store.deleteRange(remove('a'));
+  written(store.deleteRangeSliced(remove('a')));
   expect(await heard()).toEqual(['0@3: -a 3', '1@2: +a=1 2']);
   store.put(put('a', '2'));
   expect(await heard()).toEqual(['1@4: +a=2 4']);
@@ -113,7 +113,7 @@ it('a watcher that starts in the past receives history first, then new events', 
   store.put(put('a', '1'));
   store.put(put('a', '2'));
   store.put(put('b', '3'));
-  store.deleteRange(remove('a'));
+  written(store.deleteRangeSliced(remove('a')));
   listener.watch(0, 'a', '', { startRevision: 3, prevKv: true });
   listener.watch(1, 'a', 'c', { startRevision: 1 });
   expect(await heard()).toEqual(['0@5: +a=2 3 (1), -a 5 (2)', '1@5: +a=1 2, +a=2 3, +b=3 4, -a 5']);
@@ -124,7 +124,7 @@ it('a watcher that starts in the past receives history first, then new events', 
 it('a txn that deletes a key and puts it again creates it: the previous value is the deletion’s alone', async () => {
   store.put(put('a', 'old'));
   listener.watch(0, 'a', '', { prevKv: true });
-  store.txn(txn([], [txn([], [remove('a')]), txn([], [put('a', 'new')])]));
+  written(store.writeTxnSliced(txn([], [txn([], [remove('a')]), txn([], [put('a', 'new')])])));
   listener.watch(1, 'a', '', { prevKv: true, startRevision: 3 });
   const told = (await heard()).sort();
   expect(told).toEqual(['0@3: -a 3 (old), +a=new 3', '1@3: -a 3 (old), +a=new 3']);
@@ -145,7 +145,7 @@ it('events during the catch-up are received once', async () => {
 });
 
 it('history is sent in batches of at most 1,000 revisions, with the current revision in the header', async () => {
-  for (let i = 0; i < 2_500; i++) store.txn(txn([], [put('a', `${i}`), put('b', `${i}`)]));
+  for (let i = 0; i < 2_500; i++) written(store.writeTxnSliced(txn([], [put('a', `${i}`), put('b', `${i}`)])));
   listener.watch(0, 'a', 'c', { startRevision: 2 });
   await opened.clock.runTurns();
   expect(listener.batches.map(({ length }) => length)).toEqual([2_000, 2_000, 1_000]);
@@ -154,7 +154,7 @@ it('history is sent in batches of at most 1,000 revisions, with the current revi
 
 it('events from history are sent together as by etcd, up to 64 MiB, without splitting a revision', async () => {
   const value = 'x'.repeat(1_000_000);
-  for (let i = 0; i < 18; i++) store.txn(txn([], [put('a', value), put('b', value)]));
+  for (let i = 0; i < 18; i++) written(store.writeTxnSliced(txn([], [put('a', value), put('b', value)])));
   for (let i = 0; i < 3_000; i++) store.put(put(i % 10 === 0 ? 'd' : 'other', `${i}`));
   listener.watch(0, 'a', 'c', { startRevision: 2 });
   await opened.clock.runTurns();
@@ -355,8 +355,8 @@ it('each watcher receives every event of its keys exactly once and in order', as
   const expected = new Map<string, string[]>();
   for (let step = 0; step < 600; step++) {
     const key = keyOf(random.below(10));
-    if (random.below(4) === 0) store.deleteRange(remove(key));
-    else store.txn(txn([], [put(key, `${step}`), put('unwatched')]));
+    if (random.below(4) === 0) written(store.deleteRangeSliced(remove(key)));
+    else written(store.writeTxnSliced(txn([], [put(key, `${step}`), put('unwatched')])));
     if (random.below(3) === 0) await opened.clock.runTurns();
     for (const stream of streams) {
       if (random.below(10) === 0) stream.batchesMax = 1 + random.below(3);
@@ -445,7 +445,7 @@ it('a sink that takes events in the encoding of a response gets them all that wa
   }
   await opened.clock.runTurns();
   store.put(put('a', '2'));
-  store.deleteRange(remove('a'));
+  written(store.deleteRangeSliced(remove('a')));
   await opened.clock.runTurns();
   expect(taken).toEqual(['1@2: +a=1 2', '2@2: +a=1 2', '1@3: +a=2 3', '2@3: +a=2 3']);
   expect([packed[1], packed[3]]).toEqual([packed[0], packed[2]]);
@@ -472,10 +472,12 @@ it('it is not always the same watcher that receives an event last', async () => 
 
 it('a step through history is short, also if there are many changes to a revision and nobody wants them', async () => {
   for (let i = 0; i < 100; i++) {
-    store.txn(
-      txn(
-        [],
-        Array.from({ length: 120 }, (_, key) => put(`${i}-${key}`)),
+    written(
+      store.writeTxnSliced(
+        txn(
+          [],
+          Array.from({ length: 120 }, (_, key) => put(`${i}-${key}`)),
+        ),
       ),
     );
   }

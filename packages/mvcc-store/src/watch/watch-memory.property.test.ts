@@ -5,7 +5,7 @@ import { limits } from '@quorate/scheduler';
 import { afterEach, expect, it } from 'vitest';
 import { ChunkListener } from '../testdata/chunk-listener.ts';
 import { put, remove, txn } from '../testdata/requests.ts';
-import { openTestStore, printedSeed, settle } from '../testdata/test-store.ts';
+import { openTestStore, printedSeed, settle, written } from '../testdata/test-store.ts';
 import { WatchHub } from './watch-hub.ts';
 
 const cases = process.env.QUORATE_CASES === 'many' ? 3_000 : 40;
@@ -47,7 +47,7 @@ async function runCase(random: SeededRandom) {
         values.set(key, next);
         return put(key, next);
       });
-    store.txn(txn([], [remove(deletedFrom, 'm'), ...puts]));
+    written(store.writeTxnSliced(txn([], [remove(deletedFrom, 'm'), ...puts])));
   };
   const watchers = [];
   const removed = new Set<number>();

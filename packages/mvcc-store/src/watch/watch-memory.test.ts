@@ -7,7 +7,7 @@ import { Backend } from '../backend/backend.ts';
 import type { StoreOptions } from '../store/store-options.ts';
 import { ChunkListener } from '../testdata/chunk-listener.ts';
 import { put, remove, txn } from '../testdata/requests.ts';
-import { openTestStore, settle } from '../testdata/test-store.ts';
+import { openTestStore, settle, written } from '../testdata/test-store.ts';
 import { WatchHub } from './watch-hub.ts';
 
 afterEach(() => turnKnobs());
@@ -60,7 +60,7 @@ it('history is read once for the watchers of a stream that pauses after each bat
 it('a watcher of few keys reads only its own records', async () => {
   const { store, hub, fill, drain } = await openSmall();
   for (let round = 0; round < 3; round++) fill(100, 1);
-  store.deleteRange(remove('k', 'l'));
+  written(store.deleteRangeSliced(remove('k', 'l')));
   const listener = new ChunkListener(hub);
   let records = 0;
   const visitHistory = store.visitHistory.bind(store);
@@ -94,7 +94,7 @@ it.each([0, 102])(
     const listener = new ChunkListener(hub);
     const watch = () => listener.watch(0, 'k', 'l', { prevKv: true, startRevision: start });
     if (start === 0) watch();
-    store.deleteRange(remove('k', 'l'));
+    written(store.deleteRangeSliced(remove('k', 'l')));
     if (start > 0) watch();
     await clock.runTurns();
     store.put(put('other'));
@@ -111,7 +111,7 @@ it.each([0, 102])(
 it.each(['compacted', 'closed'])('a client that does not read such a revision is cut off: %s', async (code) => {
   const { store, clock, hub, fill, drain } = await openSmall();
   fill(100, 5_000);
-  store.deleteRange(remove('k', 'l'));
+  written(store.deleteRangeSliced(remove('k', 'l')));
   store.put(put('other'));
   const listener = new ChunkListener(hub);
   listener.watch(0, 'k', 'l', { prevKv: true, startRevision: 102 });
@@ -190,7 +190,7 @@ it('a begun delivery that loses its share is charged to its client, until it end
 it.each(['compacted', 'cancelled', 'closed'])('a large revision that was kept is given up: %s', async (end) => {
   const { store, clock, hub, fill, drain, sharing } = await openSmall();
   fill(100, 7_000);
-  store.deleteRange(remove('k', 'l'));
+  written(store.deleteRangeSliced(remove('k', 'l')));
   store.put(put('other'));
   const listener = new ChunkListener(hub);
   for (const id of [0, 1]) listener.watch(id, 'k', 'l', { prevKv: true, startRevision: 102 });
@@ -211,7 +211,7 @@ it.each(['compacted', 'cancelled', 'closed'])('a large revision that was kept is
 it('a watcher of few keys gets the deletion at the compacted revision, which the index has forgotten', async () => {
   const { store, clock, hub, fill, drain } = await openSmall();
   store.put(put('a'));
-  store.deleteRange(remove('a'));
+  written(store.deleteRangeSliced(remove('a')));
   fill(100, 1);
   await settle(clock, store.compact(3).done);
   const listener = new ChunkListener(hub);
@@ -235,7 +235,7 @@ it('a compaction that removes records of the revision being sent cuts the stream
   const failpoints = { hit, skips: () => false };
   const { store, clock, hub, drain } = await openSmall({ failpoints, compactionBatchMax: 5 });
   const puts = Array.from({ length: 30 }, (_, at) => put(`k${100 + at}`, 'v'.repeat(7_000)));
-  store.txn(txn([], [...puts, remove('k120', 'l')]));
+  written(store.writeTxnSliced(txn([], [...puts, remove('k120', 'l')])));
   const compacted = store.compact(2).done;
   await clock.advance(1_000);
   const listener = new ChunkListener(hub);
@@ -251,7 +251,7 @@ it('filters apply to the rest of a revision too', async () => {
   const { store, hub, fill, drain } = await openSmall();
   fill(60, 7_000);
   const changes = Array.from({ length: 60 }, (_, at) => (at % 2 === 0 ? put : remove)(`k${100 + at}`));
-  store.txn(txn([], changes));
+  written(store.writeTxnSliced(txn([], changes)));
   const listener = new ChunkListener(hub);
   listener.watch(0, 'k', 'l', { startRevision: 62, prevKv: true, withoutPuts: true });
   await drain(listener);

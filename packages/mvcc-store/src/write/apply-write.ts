@@ -1,9 +1,9 @@
 import type { DeleteRangeRequest, PutRequest } from '@quorate/protocol';
+import type { Slices } from '@quorate/scheduler';
 import { withoutPage } from '../result/allocate-answer.ts';
 import type { DeleteRangeResult, PutResult } from '../result/results.ts';
 import { measureAhead } from '../result/versions-size.ts';
 import type { StoreState } from '../state/store-state.ts';
-import type { StoreSlices } from '../state/work-slice.ts';
 import type { LeaseKeeper } from '../store/store-options.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
@@ -49,7 +49,7 @@ export function* applyDeleteRange(
   state: StoreState,
   writing: Writing,
   { key, rangeEnd, prevKv }: DeleteRangeRequest,
-): StoreSlices<DeleteRangeResult> {
+): Slices<DeleteRangeResult> {
   const { slice, changes, revision } = writing;
   const changesBefore = changes.length;
   const prevKvs: Uint8Array[] = [];

@@ -1,13 +1,13 @@
 import type { RequestOp } from '@quorate/protocol';
-import type { Sharing } from '@quorate/scheduler';
+import type { Computation, Sharing } from '@quorate/scheduler';
 import { requireSendableDeletion } from '../range/answer-size.ts';
 import type { StoreState } from '../state/store-state.ts';
-import { type StoreSlices, WorkSlice } from '../state/work-slice.ts';
+import { WorkSlice } from '../state/work-slice.ts';
 import { requireFewReads } from '../txn/txn-reads.ts';
 import { mayDeleteRanges, requireMemoryToDelete } from './deletion-memory.ts';
 
 /** Checks a txn or a deletion before it enters the log. Returns what it costs, as a number of keys to read. */
-export function* checkWrite(state: StoreState, request: RequestOp['request'], sharing: Sharing): StoreSlices<number> {
+export function* checkWrite(state: StoreState, request: RequestOp['request'], sharing: Sharing): Computation<number> {
   const slice = new WorkSlice(state);
   const isTxn = request?.case === 'requestTxn';
   const reads = isTxn ? yield* requireFewReads(state, request.value, true, slice, sharing) : 0;

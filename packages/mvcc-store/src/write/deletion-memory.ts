@@ -1,7 +1,7 @@
 import type { DeleteRangeRequest, RequestOp } from '@quorate/protocol';
-import type { Sharing } from '@quorate/scheduler';
+import type { Computation, Sharing } from '@quorate/scheduler';
 import type { StoreState } from '../state/store-state.ts';
-import type { StoreSlices, WorkSlice } from '../state/work-slice.ts';
+import type { WorkSlice } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 
@@ -22,7 +22,7 @@ export function* requireMemoryToDelete(
   request: RequestOp['request'],
   slice: WorkSlice,
   { clients }: Sharing,
-): StoreSlices<void> {
+): Computation<void> {
   if ((yield* bytesOfAll(state, [{ request }], slice)) > clients.bytesMax)
     throw new StoreError('deletion-beyond-memory');
 }
@@ -36,7 +36,7 @@ export function mayDeleteRanges(request: RequestOp['request']): boolean {
 
 const mayDelete = ({ request }: RequestOp) => mayDeleteRanges(request);
 
-function* bytesOfAll(state: StoreState, operations: readonly RequestOp[], slice: WorkSlice): StoreSlices<number> {
+function* bytesOfAll(state: StoreState, operations: readonly RequestOp[], slice: WorkSlice): Computation<number> {
   let bytes = 0;
   for (const { request } of operations) {
     if (request?.case === 'requestDeleteRange' && request.value.rangeEnd.length > 0) {

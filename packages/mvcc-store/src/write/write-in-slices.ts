@@ -1,15 +1,15 @@
 import { mark } from '@quorate/ports';
+import type { Slices } from '@quorate/scheduler';
 import type { StoreState } from '../state/store-state.ts';
-import type { StoreSlices } from '../state/work-slice.ts';
 import type { Writing } from './writing.ts';
 
 /** Runs a request and publishes its changes. The backend commits no part of it on its own. */
 export function* writeInSlices<Result>(
   writing: Writing,
   state: StoreState,
-  run: (writing: Writing) => StoreSlices<Result>,
+  run: (writing: Writing) => Slices<Result>,
   publish: (writing: Writing) => void,
-): Generator<void, Result> {
+): Slices<Result> {
   let complete: (() => void) | undefined;
   let result: Result;
   try {
@@ -17,13 +17,8 @@ export function* writeInSlices<Result>(
     let slice = slices.next();
     for (; !slice.done; slice = slices.next()) {
       if (writing.changes.length > 0) complete ??= state.backend.beginChange();
-      if (slice.value !== undefined) {
-        state.fetchForWrite = slice.value.then(() => {
-          state.fetchForWrite = undefined;
-        });
-      }
       mark('a write takes another turn');
-      yield;
+      yield slice.value;
     }
     result = slice.value;
   } catch (cause) {

@@ -2,7 +2,7 @@ import type { Failpoints } from '@quorate/ports';
 import { beforeEach, expect, it } from 'vitest';
 import type { Store } from '../store/store.ts';
 import { put, range, remove, show, showAll } from '../testdata/requests.ts';
-import { openTestStore, type TestStore } from '../testdata/test-store.ts';
+import { openTestStore, type TestStore, written } from '../testdata/test-store.ts';
 
 let opened: TestStore;
 let store: Store;
@@ -25,7 +25,7 @@ it('the version increases and the create revision stays until the key is deleted
   store.put(put('a', '1'));
   store.put(put('a', '2'));
   expect(only('a')).toBe('a=2 c2 m3 v2');
-  store.deleteRange(remove('a'));
+  written(store.deleteRangeSliced(remove('a')));
   expect(only('a')).toBeUndefined();
   store.put(put('a', '3'));
   expect(only('a')).toBe('a=3 c5 m5 v1');
@@ -36,16 +36,16 @@ it('the previous version is returned on request, if there is one', () => {
   expect(show(store.put(put('a', '2', { prevKv: true })).prevKv)).toBe('a=1 c2 m2 v1');
   expect(store.put(put('a', '3')).prevKv).toBeUndefined();
   store.put(put('b', '4'));
-  expect(showAll(store.deleteRange(remove('a', 'c', { prevKv: true })).prevKvs)).toEqual([
+  expect(showAll(written(store.deleteRangeSliced(remove('a', 'c', { prevKv: true }))).prevKvs)).toEqual([
     'a=3 c2 m4 v3',
     'b=4 c5 m5 v1',
   ]);
-  expect(store.deleteRange(remove('a', 'c', { prevKv: true })).prevKvs).toEqual([]);
+  expect(written(store.deleteRangeSliced(remove('a', 'c', { prevKv: true }))).prevKvs).toEqual([]);
 });
 
 it('many keys are deleted in one revision, in key order', () => {
   for (const key of ['b', 'a', 'c', 'd']) store.put(put(key));
-  expect(store.deleteRange(remove('a', 'd'))).toMatchObject({ revision: 6, deleted: 3 });
+  expect(written(store.deleteRangeSliced(remove('a', 'd')))).toMatchObject({ revision: 6, deleted: 3 });
   const records: string[] = [];
   store.visitHistory(6, (recordKey, kv) => records.push(Buffer.from(recordKey).toString('hex') + show(kv)) > 0);
   expect(records).toEqual([
@@ -57,14 +57,14 @@ it('many keys are deleted in one revision, in key order', () => {
 
 it('deleting missing keys changes nothing', () => {
   store.put(put('a'));
-  expect(store.deleteRange(remove('x'))).toEqual({ revision: 2, deleted: 0, prevKvs: [] });
-  expect(store.deleteRange(remove('x', '\0'))).toEqual({ revision: 2, deleted: 0, prevKvs: [] });
+  expect(written(store.deleteRangeSliced(remove('x')))).toEqual({ revision: 2, deleted: 0, prevKvs: [] });
+  expect(written(store.deleteRangeSliced(remove('x', '\0')))).toEqual({ revision: 2, deleted: 0, prevKvs: [] });
   expect(store.revision).toBe(2);
 });
 
 it('a range to the end of the keys is deleted as a whole', () => {
   for (const key of ['a', 'b', 'c']) store.put(put(key));
-  expect(store.deleteRange(remove('b', '\0')).deleted).toBe(2);
+  expect(written(store.deleteRangeSliced(remove('b', '\0'))).deleted).toBe(2);
   expect(store.keyCount).toBe(1);
 });
 
@@ -80,7 +80,7 @@ it('the value or the lease can be kept, but only for an existing key', () => {
   expect(only('a')).toBe('a=new c2 m4 v3 lease 9');
   store.put(put('a', '', { ignoreValue: true }));
   expect(only('a')).toBe('a=new c2 m5 v4');
-  store.deleteRange(remove('a'));
+  written(store.deleteRangeSliced(remove('a')));
   expect(() => store.put(put('a', '', { ignoreValue: true }))).toThrow(error('key-not-found'));
 });
 
@@ -98,16 +98,16 @@ it('a key is attached to the lease of its last put, if any, until it is deleted'
   store.put(put('a', ''));
   expect(leases.take(2n)).toEqual([]);
   expect(only('a')).toBe('a= c2 m5 v3');
-  store.deleteRange(remove('b'));
+  written(store.deleteRangeSliced(remove('b')));
   expect(leases.take(1n)).toEqual([]);
 });
 
 it('revoking deletes the keys of a lease in one revision; without keys, the revision is unchanged', () => {
   for (const key of ['c', 'a', 'b']) store.put(put(key));
-  expect(store.deleteKeys(['a', 'b', 'x'])).toBe(5);
+  expect(written(store.deleteKeysSliced(['a', 'b', 'x']))).toBe(5);
   expect(store.revision).toBe(5);
-  expect(store.deleteKeys([])).toBe(5);
-  expect(store.deleteKeys(['x'])).toBe(5);
+  expect(written(store.deleteKeysSliced([]))).toBe(5);
+  expect(written(store.deleteKeysSliced(['x']))).toBe(5);
 });
 
 it('listeners receive each change of a request, in order, with the revision', () => {
@@ -118,8 +118,8 @@ it('listeners receive each change of a request, in order, with the revision', ()
   });
   store.put(put('a', '1'));
   store.put(put('b', '2'));
-  store.deleteRange(remove('a', '\0'));
-  store.deleteRange(remove('a', '\0'));
+  written(store.deleteRangeSliced(remove('a', '\0')));
+  written(store.deleteRangeSliced(remove('a', '\0')));
   stop();
   store.put(put('c'));
   expect(heard).toEqual([
@@ -139,7 +139,7 @@ it('failpoints lie before and after a write becomes visible', async () => {
   };
   const writer = await openTestStore({ failpoints });
   writer.store.put(put('a'));
-  writer.store.deleteRange(remove('b'));
+  written(writer.store.deleteRangeSliced(remove('b')));
   expect(seen).toEqual(['beforeWritebackBuf 1', 'afterWritebackBuf 2']);
 });
 

@@ -5,6 +5,7 @@ import { Backend, noLeases, Store } from '@quorate/mvcc-store';
 import { type Disk, InvariantError, type Logger } from '@quorate/ports';
 import { SimulatedDisk } from '@quorate/ports/simulated';
 import { DeleteRangeRequest, PutRequest } from '@quorate/protocol';
+import { allAtOnce, type Computation } from '@quorate/scheduler';
 import { outcome } from '../checks/backup-check.ts';
 import { leaseKey } from '../checks/restored-content.ts';
 import { ProcessClock } from '../cluster/process-clock.ts';
@@ -174,11 +175,13 @@ export class BackedUpMember {
       if (this.wrongIndex === 'next') this.wrongIndex = this.appliedIndex + 1;
       store.put(PutRequest.create({ key: Buffer.from(key), value: Buffer.from(value), lease }));
     } else if (request.kind === 'delete') {
-      store.deleteRange(DeleteRangeRequest.create({ key: Buffer.from(request.key) }));
+      allAtOnce(
+        store.deleteRangeSliced(DeleteRangeRequest.create({ key: Buffer.from(request.key) })) as Computation<unknown>,
+      );
     } else if (request.kind === 'grant') store.backend.put('lease', leaseKey(request.lease), request.record);
     else if (request.kind === 'revoke') {
       const [key, rangeEnd] = [Buffer.from(`events/${request.lease}/`), Buffer.from(`events/${request.lease}0`)];
-      store.deleteRange(DeleteRangeRequest.create({ key, rangeEnd }));
+      allAtOnce(store.deleteRangeSliced(DeleteRangeRequest.create({ key, rangeEnd })) as Computation<unknown>);
       store.backend.delete('lease', leaseKey(request.lease));
     } else if (request.kind === 'access') {
       const { bucket, name, value } = request;

@@ -201,8 +201,8 @@ export const otherMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/member/src/state/apply/applier.ts',
-        find: 'store.deleteKeys(keys));\n    return { revision: store.revision };',
-        replace: 'store.deleteKeys(keys));\n    return { get revision() { return store.revision; } };',
+        find: 'lessor.revoke(id);\n    return { revision: store.revision };',
+        replace: 'lessor.revoke(id);\n    return { get revision() { return store.revision; } };',
       },
     ],
     scenario: {

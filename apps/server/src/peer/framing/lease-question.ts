@@ -3,6 +3,7 @@ import type { Clock } from '@quorate/ports';
 import { LeaseInternalResponse, LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { hexId, parseHexId } from '@quorate/protocol/conventions';
 import { cursor, decodeLongList, encodeLongList, fieldTag, readLength, writeVarint } from '@quorate/protocol/wire';
+import type { Computation } from '@quorate/scheduler';
 
 /** The member that forwards a question, and its raft term when it does. */
 export interface LeaseAsker {
@@ -53,7 +54,7 @@ export async function decodeLeaseAnswer(
   return { leaseTimeToLiveResponse: await inTurns(slices, clock), ...extras };
 }
 
-async function inTurns<Result>(slices: Generator<void, Result>, clock: Clock): Promise<Result> {
+async function inTurns<Result>(slices: Computation<Result>, clock: Clock): Promise<Result> {
   for (;;) {
     const { done, value } = slices.next();
     if (done) return value;

@@ -1,9 +1,9 @@
-import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises';
+import { setTimeout as wait } from 'node:timers/promises';
 import { type DetachedState, openDetachedState } from '@quorate/member';
 import { NodeClock, NodeDisk, NodeRandom } from '@quorate/node-ports';
 import { DiskError, unlessAborted } from '@quorate/ports';
 import { type Entry, EntryType } from '@quorate/protocol';
-import { Sharing } from '@quorate/scheduler';
+import { Sharing, type Slices } from '@quorate/scheduler';
 import type { SnapshotPosition } from '@quorate/wal';
 import { committedEntries } from '@quorate/wal/segments';
 import { DifferenceError } from './differences.ts';
@@ -86,7 +86,7 @@ export class Replay {
       for (let room = state.roomForChanges(); room; room = state.roomForChanges()) await room;
       try {
         for (const entry of entries) this.#finder.entry(entry);
-        while (!this.#applier.apply(entries)) await nextTurn();
+        await state.store.sharing.turns.runUrgently(this.#apply(entries));
       } catch (error) {
         if (error instanceof DiskError) giveUp(error.message);
         ended.throwIfAborted();
@@ -96,6 +96,10 @@ export class Replay {
       progress.index = state.consistentIndex.index;
       readMs = performance.now();
     }
+  }
+
+  *#apply(entries: readonly Entry[]): Slices<void> {
+    while (!this.#applier.apply(entries)) yield this.#applier.wait;
   }
 
   /** etcd's `--max-learners` is not known, so its database says whether it has accepted a further learner. */

@@ -7,6 +7,7 @@ import {
   SortTargetTable,
   type TxnRequest,
 } from '@quorate/protocol';
+import type { Computation } from '@quorate/scheduler';
 import { etcdError } from '../etcd-errors.ts';
 import { checkOverlaps, checkOverlapsInSlices } from './txn-overlaps.ts';
 
@@ -45,11 +46,7 @@ export function checkDeleteRange(request: DeleteRangeRequest): void {
  * twice in one branch. `opsMax` is etcd's `--max-txn-ops`. For `isStrict` see `checkOverlaps`. Of a large
  * nested one, it returns the rest of the check as slices, which the caller must run.
  */
-export function checkTxn(
-  request: TxnRequest,
-  opsMax: number,
-  isStrict?: () => boolean,
-): Generator<void, void> | undefined {
+export function checkTxn(request: TxnRequest, opsMax: number, isStrict?: () => boolean): Computation<void> | undefined {
   const counted = { total: 0, isNested: false };
   checkOperations(request, opsMax, counted);
   if (counted.isNested && counted.total > opsAtOnceMax) return checkBranchesInSlices(request, isStrict);
@@ -58,7 +55,7 @@ export function checkTxn(
   return undefined;
 }
 
-function* checkBranchesInSlices({ success, failure }: TxnRequest, isStrict?: () => boolean): Generator<void, void> {
+function* checkBranchesInSlices({ success, failure }: TxnRequest, isStrict?: () => boolean): Computation<void> {
   yield* checkOverlapsInSlices(success, isStrict);
   yield* checkOverlapsInSlices(failure, isStrict);
 }

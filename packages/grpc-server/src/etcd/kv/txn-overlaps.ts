@@ -1,5 +1,5 @@
 import { type DeleteRangeRequest, isOpenEnd, type RequestOp } from '@quorate/protocol';
-import { allAtOnce } from '@quorate/scheduler';
+import { allAtOnce, type Computation } from '@quorate/scheduler';
 import { etcdError } from '../etcd-errors.ts';
 import { KeyRanges } from './key-ranges.ts';
 
@@ -46,10 +46,7 @@ export function checkOverlaps(operations: readonly RequestOp[], isStrict?: () =>
 }
 
 /** The same in slices. Each level of a nested transaction handles all writes below it again. */
-export function* checkOverlapsInSlices(
-  operations: readonly RequestOp[],
-  isStrict?: () => boolean,
-): Generator<void, void> {
+export function* checkOverlapsInSlices(operations: readonly RequestOp[], isStrict?: () => boolean): Computation<void> {
   const passes: readonly Pass[] = isStrict?.() ? ['forward', 'backward'] : ['etcd'];
   for (const pass of passes) yield* writesOf(operations, pass, { writes: 0 });
 }
@@ -86,7 +83,7 @@ function hashOf(key: Uint8Array): number {
 }
 
 /** `slice` counts the work since the last pause. */
-function* writesOf(operations: readonly RequestOp[], pass: Pass, slice: { writes: number }): Generator<void, Writes> {
+function* writesOf(operations: readonly RequestOp[], pass: Pass, slice: { writes: number }): Computation<Writes> {
   const writes: Writes = { puts: new Set(), deletes: new KeyRanges() };
   for (const { request } of operations) {
     if (request?.case === 'requestDeleteRange') addDelete(writes, request.value, pass);

@@ -360,7 +360,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
 
   *#checkInTurn(): Slices<void> {
     const expectedMs = this.#watchers.size / checkedPerMs;
-    if (expectedMs > 1) yield expectedMs;
+    if (expectedMs > 1) yield { expectedMs };
     this.#answerProgress();
   }
 

@@ -1,5 +1,6 @@
 import { VirtualClock } from '@quorate/ports/simulated';
 import { Entry, EntryType } from '@quorate/protocol';
+import { Turns } from '@quorate/scheduler';
 import { expect, it, vi } from 'vitest';
 import { ApplyQueue } from './apply-queue.ts';
 
@@ -11,7 +12,7 @@ it('entries are applied once and in order, one slice in each turn, and the queue
       applied.push(`${entries[0]?.index} at ${clock.monotonicMs()}`);
       return applied.length >= 3;
     },
-    turns: { next: () => new Promise((resolve) => clock.setTimer(1, resolve)) },
+    turns: new Turns({ monotonicMs: () => clock.monotonicMs(), nextTurn: (turn) => clock.setTimer(1, turn) }),
     room: () => undefined,
     failpoints: undefined,
   });
@@ -30,7 +31,7 @@ it('keeps up with entries that arrive faster than the disk reads, and applies ea
   let [fetchedIndex, longestMs] = [0, 0];
   const queue = new ApplyQueue({
     apply: (entries) => applied.push(...entries.map(({ index }) => index)) > 0,
-    turns: { next: async () => {} },
+    turns: new Turns(new VirtualClock()),
     room(entries) {
       const last = entries.at(-1)?.index ?? 0;
       if (last <= fetchedIndex) return undefined;
@@ -57,7 +58,7 @@ it('gathers a limited number of entries, and none with a change of members', asy
   const batches: number[][] = [];
   const queue = new ApplyQueue({
     apply: (entries) => batches.push(entries.map(({ index }) => index)) > 0,
-    turns: { next: async () => {} },
+    turns: new Turns(new VirtualClock()),
     room: vi.fn().mockResolvedValueOnce(undefined),
     failpoints: undefined,
   });

@@ -1,6 +1,6 @@
 import { type Failpoints, knob } from '@quorate/ports';
 import { type Entry, EntryType } from '@quorate/protocol';
-import type { Turns } from '@quorate/scheduler';
+import type { Slices, Turns } from '@quorate/scheduler';
 
 /** Batches are gathered up to this many entries, whose records one wait for the disk can bring into memory. */
 const gatheredEntries = knob('gatheredEntries', 256, 1);
@@ -11,7 +11,7 @@ export interface ApplyQueueOptions {
    * entries.
    */
   readonly apply: (entries: readonly Entry[]) => boolean;
-  readonly turns: Pick<Turns, 'next'>;
+  readonly turns: Pick<Turns, 'runUrgently'>;
   /** Undefined if these entries can be applied; otherwise resolves when to check again. */
   readonly room: (entries: readonly Entry[]) => Promise<void> | undefined;
   readonly failpoints: Failpoints | undefined;
@@ -54,13 +54,13 @@ export class ApplyQueue {
     if (mayShare && this.#gathered && this.#gathered.length + entries.length <= gatheredEntries.max) {
       this.#gathered.push(...entries);
     } else if (this.#waiting++ === 0) {
-      this.#last = this.#run(entries);
+      this.#last = this.#options.turns.runUrgently(this.#apply(entries));
     } else {
       const batch = [...entries];
       this.#gathered = mayShare ? batch : undefined;
       this.#last = this.#last.then(() => {
         if (this.#gathered === batch) this.#gathered = undefined;
-        return this.#run(batch);
+        return this.#options.turns.runUrgently(this.#apply(batch));
       });
     }
     return this.#last;
@@ -71,24 +71,32 @@ export class ApplyQueue {
     while (this.#waiting > 0) await this.#last;
   }
 
-  async #run(entries: readonly Entry[]): Promise<void> {
-    const { apply, room, turns } = this.#options;
-    if (this.#needsTurn) await turns.next();
+  *#apply(entries: readonly Entry[]): Slices<void> {
+    if (this.#needsTurn) yield;
     this.#needsTurn = false;
-    for (let wait = room(entries); wait; wait = room(entries)) await wait;
+    yield* this.#awaitRoom(entries);
     let rest = entries;
     while (this.#isHeld(rest)) {
       const before = rest.filter(({ index }) => index < this.#reachedIndex);
-      while (before.length > 0 && !apply(before)) await turns.next();
-      await this.#held;
+      if (before.length > 0) yield* this.#applyAll(before);
+      yield this.#held;
       this.#held = undefined;
       rest = rest.slice(before.length);
     }
-    while (!apply(rest)) {
-      await turns.next();
-      for (let wait = room(rest); wait; wait = room(rest)) await wait;
-    }
+    yield* this.#applyAll(rest);
     this.#waiting--;
+  }
+
+  *#applyAll(entries: readonly Entry[]): Slices<void> {
+    while (!this.#options.apply(entries)) {
+      yield;
+      yield* this.#awaitRoom(entries);
+    }
+  }
+
+  *#awaitRoom(entries: readonly Entry[]): Slices<void> {
+    const { room } = this.#options;
+    for (let wait = room(entries); wait; wait = room(entries)) yield wait;
   }
 
   /** Lets each entry reach its failpoint once, up to the first that is delayed. Returns whether one is. */

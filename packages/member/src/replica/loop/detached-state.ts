@@ -26,7 +26,7 @@ export interface DetachedStateOptions
 export interface DetachedState {
   readonly state: MemberState;
   readonly permissions: Permissions;
-  readonly applier: Pick<EntryApplier, 'apply'>;
+  readonly applier: Pick<EntryApplier, 'apply' | 'wait'>;
 }
 
 const unlimited = Number.POSITIVE_INFINITY;
@@ -75,6 +75,9 @@ export async function openDetachedState(path: string, options: DetachedStateOpti
       random,
     }),
     applier: {
+      get wait() {
+        return requests.wait;
+      },
       apply(logged, entryIndex, isAwaited) {
         try {
           const result = requests.apply(logged, entryIndex, isAwaited);

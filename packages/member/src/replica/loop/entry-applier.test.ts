@@ -153,13 +153,13 @@ it.each([
   },
 );
 
-it('a request that takes several turns is answered once, when it is complete', () => {
+it('a request that takes several turns is answered once, when it is complete', async () => {
   const { applier, applied, outcomes, own, consistentIndex } = setUp(undefined, 0, 3);
   own.write = waiting(9n, 'own');
   const entries = [put(9n, 'own'), { ...put(8n, 'next'), index: 2 }];
   expect([applier.apply(entries), outcomes, consistentIndex.index]).toEqual([false, [], 0]);
   expect([applier.apply(entries), outcomes, consistentIndex.index]).toEqual([false, [], 0]);
   // The member stops.
-  applier.finish();
+  await applier.finish();
   expect([applied.length, outcomes, consistentIndex.index]).toEqual([1, ['applied'], 1]);
 });

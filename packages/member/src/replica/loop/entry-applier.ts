@@ -42,7 +42,7 @@ export interface EntryApplierOptions extends Pick<MemberOptions, 'clock' | 'logg
   readonly joinedIds: readonly bigint[];
   readonly node: RawNode;
   readonly state: MemberState;
-  readonly applier: Pick<Applier, 'apply'>;
+  readonly applier: Pick<Applier, 'apply' | 'wait'>;
   /** This member's pending writes. */
   readonly writes: Pick<PendingWrites, 'find' | 'findConfChange' | 'applied' | 'failed'>;
   readonly slowApplies: SlowApplies;
@@ -72,6 +72,11 @@ export class EntryApplier {
     this.#options = options;
   }
 
+  /** Set while an entry that has been begun waits for the disk. */
+  get wait(): Promise<void> | undefined {
+    return this.#options.applier.wait;
+  }
+
   get progress(): AppliedProgress {
     return { term: this.#lastTerm, skippedIndex: this.skippedIndex, writeNumber: this.#writeNumber };
   }
@@ -84,7 +89,7 @@ export class EntryApplier {
 
   /**
    * Applies committed entries in order. Entries that the database already includes are skipped. Returns false if some
-   * are left for a later turn: then call it again with the same entries.
+   * are left for a later turn: then call it again with the same entries, after `wait`.
    */
   apply(entries: readonly Entry[]): boolean {
     const { clock } = this.#options;
@@ -121,8 +126,11 @@ export class EntryApplier {
   }
 
   /** Completes an entry that has been begun, so that the state can be closed. */
-  finish(): void {
-    while (this.#unfinished) this.apply([this.#unfinished.entry]);
+  async finish(): Promise<void> {
+    while (this.#unfinished) {
+      if (this.wait) await this.wait;
+      else this.apply([this.#unfinished.entry]);
+    }
   }
 
   /** Returns false if the entry is not complete. */

@@ -7,6 +7,7 @@ import {
   type LeaseGrantRequest,
   type RevisionRaiseRequest,
 } from '@quorate/protocol';
+import { SlicedWork, type Slices } from '@quorate/scheduler';
 import type { Permissions } from '../auth/entry-permissions.ts';
 import { hasRun } from '../cluster/successor.ts';
 import type { AppliedResults } from '../entry/applied-results.ts';
@@ -34,17 +35,22 @@ export interface ApplierTargets {
 export class Applier {
   readonly #targets: ApplierTargets;
   /** What is left of a request that reads or changes so many keys that it takes several turns. */
-  #rest: Generator<void, AppliedResults[RequestKind]> | undefined;
+  #rest: SlicedWork<AppliedResults[RequestKind]> | undefined;
   #hadRoom = true;
 
   constructor(targets: ApplierTargets) {
     this.#targets = targets;
   }
 
+  /** Set while the rest of a request waits for the disk. */
+  get wait(): Promise<void> | undefined {
+    return this.#rest?.wait;
+  }
+
   /**
    * Applies the request in the entry at `index`. Throws the error that the caller receives. Returns undefined if the
-   * request is not complete and everything else should run first: then call it again. `isAwaited` tells whether a
-   * client of this member waits for the result.
+   * request is not complete and everything else should run first: then call it again, after `wait`. `isAwaited` tells
+   * whether a client of this member waits for the result.
    */
   apply(logged: LoggedRequest, index: number, isAwaited: boolean): AppliedResults[RequestKind] | undefined {
     const result = this.#rest === undefined ? this.#begin(logged, index, isAwaited) : this.#continue(this.#rest);
@@ -57,11 +63,10 @@ export class Applier {
     throw new MemberError('no-space');
   }
 
-  #continue(slices: Generator<void, AppliedResults[RequestKind]>): AppliedResults[RequestKind] | undefined {
+  #continue(work: SlicedWork<AppliedResults[RequestKind]>): AppliedResults[RequestKind] | undefined {
     this.#rest = undefined;
-    const { done, value } = slices.next();
-    if (done) return value;
-    this.#rest = slices;
+    if (work.step()) return work.result;
+    this.#rest = work;
     return undefined;
   }
 
@@ -83,16 +88,16 @@ export class Applier {
       case 'deleteRange':
         // The deleted keys may fill much memory. The permissions, which depend on `prevKv`, have been checked by now.
         return this.#continue(
-          store.deleteRangeSliced(isAwaited ? logged.request : { ...logged.request, prevKv: false }),
+          new SlicedWork(store.deleteRangeSliced(isAwaited ? logged.request : { ...logged.request, prevKv: false })),
         );
       case 'txn':
-        return store.guardedPut(logged.request) ?? this.#continue(store.writeTxnSliced(logged.request, isAwaited));
+        return this.#continue(new SlicedWork(store.writeTxnSliced(logged.request, { isAwaited })));
       case 'compaction':
         return { ...store.compact(logged.request.revision), revision: store.revision };
       case 'leaseGrant':
         return this.#grant(logged.request);
       case 'leaseRevoke':
-        return this.#continue(this.#revoke(logged.request.id));
+        return this.#continue(new SlicedWork(this.#revoke(logged.request.id)));
       case 'leaseCheckpoint':
         lessor.checkpoint(logged.request.checkpoints);
         return { revision: store.revision };
@@ -121,11 +126,10 @@ export class Applier {
     }
   }
 
-  *#revoke(id: bigint): Generator<void, AppliedResults['leaseRevoke']> {
+  *#revoke(id: bigint): Slices<AppliedResults['leaseRevoke']> {
     const { lessor, store } = this.#targets.state;
-    // Deleting the keys detaches them, so that none are left for `revoke`.
     yield* store.deleteKeysSliced(yield* lessor.sortKeys(id));
-    lessor.revoke(id, (keys) => store.deleteKeys(keys));
+    lessor.revoke(id);
     return { revision: store.revision };
   }
 

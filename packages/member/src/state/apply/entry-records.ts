@@ -1,4 +1,3 @@
-import { stateOf } from '@quorate/mvcc-store/structures';
 import { DeleteRangeRequest, type Entry, EntryType, type RequestOp } from '@quorate/protocol';
 import { unwrapRequest } from '../entry/request-envelope.ts';
 import type { MemberState } from '../member-state.ts';
@@ -22,8 +21,6 @@ export class EntryRecords {
   /** Undefined if the entries can be applied; otherwise resolves when to check again. */
   fetch(entries: readonly Entry[]): Promise<void> | undefined {
     const { store, watchHub, consistentIndex } = this.#state;
-    const { fetchForWrite } = stateOf(store);
-    if (fetchForWrite) return fetchForWrite;
     const last = entries.at(-1)?.index ?? 0;
     if (this.#fetching || !store.backend.isSlow || last <= this.#index) return this.#fetching;
     this.#index = last;

@@ -2,6 +2,7 @@ import { Database } from '@quorate/bbolt';
 import { Store } from '@quorate/mvcc-store';
 import { VirtualClock } from '@quorate/ports/simulated';
 import { DeleteRangeRequest, KeyValue, PutRequest, RangeRequest } from '@quorate/protocol';
+import { allAtOnce, type Computation } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { openBackend, openLessor } from './testdata/test-lessor.ts';
 
@@ -20,13 +21,18 @@ async function openBoth(database = Database.inMemory()) {
   return { ...leases, clock, backend, store, keys, database };
 }
 
+function revoke({ lessor, store }: Pick<Awaited<ReturnType<typeof openBoth>>, 'lessor' | 'store'>, id: bigint): void {
+  allAtOnce(store.deleteKeysSliced(allAtOnce(lessor.sortKeys(id))) as Computation<number>);
+  lessor.revoke(id);
+}
+
 it('revocation deletes the keys of a lease in one revision', async () => {
   const { lessor, store, keys } = await openBoth();
   lessor.grant(1n, 60);
   for (const key of ['c', 'a', 'b']) store.put(put(key, 1n));
   store.put(put('d'));
   store.put(put('b'));
-  lessor.revoke(1n, (attached) => store.deleteKeys(attached));
+  revoke({ lessor, store }, 1n);
   expect(keys()).toEqual(['b', 'd']);
   expect(store.revision).toBe(7);
   expect(lessor.leaseOf('a')).toBe(0n);
@@ -36,8 +42,8 @@ it('a lease without keys leaves the revision alone', async () => {
   const { lessor, store } = await openBoth();
   lessor.grant(1n, 60);
   store.put(put('a', 1n));
-  store.deleteRange(DeleteRangeRequest.create({ key: bytes('a') }));
-  lessor.revoke(1n, (attached) => store.deleteKeys(attached));
+  allAtOnce(store.deleteRangeSliced(DeleteRangeRequest.create({ key: bytes('a') })) as Computation<unknown>);
+  revoke({ lessor, store }, 1n);
   expect(store.revision).toBe(3);
 });
 
@@ -60,7 +66,7 @@ it('an expired lease is revoked together with its keys', async () => {
   store.put(put('short', 1n));
   store.put(put('long', 2n));
   await clock.advance(5_000);
-  for (const id of expiredIds.flat()) lessor.revoke(id, (attached) => store.deleteKeys(attached));
+  for (const id of expiredIds.flat()) revoke({ lessor, store }, id);
   expect(keys()).toEqual(['long']);
 });
 
@@ -74,6 +80,6 @@ it('after a restart, leases have their keys again', async () => {
   await first.backend.close();
   const again = await openBoth(first.database);
   expect(again.lessor.lookup(1n)?.keys).toEqual(new Set(['a']));
-  again.lessor.revoke(1n, (attached) => again.store.deleteKeys(attached));
+  revoke(again, 1n);
   expect(again.keys()).toEqual(['b']);
 });

@@ -53,7 +53,7 @@ const changes: Record<string, (state: TestMember['member']['state']) => unknown>
     ),
   users: ({ auth }) => auth.apply({ kind: 'authRoleAdd', request: AuthRoleAddRequest.create({ name: 'r' }) }, 1),
   leases: ({ lessor }) => {
-    lessor.revoke(1n, () => {});
+    lessor.revoke(1n);
     lessor.grant(1n, 601);
   },
 };

@@ -1,6 +1,7 @@
 import type { Backend } from '@quorate/mvcc-store';
 import { ShardedMap } from '@quorate/mvcc-store/structures';
 import { LeaseRecord } from '@quorate/protocol';
+import type { Computation } from '@quorate/scheduler';
 import type { KeyChecks } from './key-checks.ts';
 import { leaseSliceItems } from './sort-slices.ts';
 import type { SortedKeys } from './sorted-keys.ts';
@@ -104,7 +105,7 @@ export interface LeaseTable extends StoredLeases {
  * Reads the leases of a database that does not change meanwhile. TTLs below the minimum are raised, because the minimum
  * may have been lower when they were granted.
  */
-export function* readLeases(backend: Backend, minTtlSeconds: number): Generator<void, LeaseTable> {
+export function* readLeases(backend: Backend, minTtlSeconds: number): Computation<LeaseTable> {
   const byId = new ShardedMap<bigint, Lease>();
   let digest = 0;
   let cursor = backend.bucket('lease').cursor();

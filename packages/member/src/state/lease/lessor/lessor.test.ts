@@ -1,9 +1,9 @@
 import { VirtualClock } from '@quorate/ports/simulated';
+import { allAtOnce } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { openBackend, openLessor } from '../testdata/test-lessor.ts';
 
 const error = (code: string) => expect.objectContaining({ code });
-const none = () => {};
 
 /** A clock that can advance without running timers, as when a machine is paused. */
 class StallingClock extends VirtualClock {
@@ -37,18 +37,17 @@ it('a missing id, an id in use and a TTL that is too long are rejected', () => {
   expect(() => lessor.grant(1n, 60)).toThrow('etcdserver: lease already exists');
 });
 
-it('revoking deletes the attached keys, sorted, and nothing when there are none', () => {
+it('a lease lists its keys in order, and has none once it is revoked', () => {
   const { lessor } = openLessor();
   lessor.grant(1n, 60);
   lessor.grant(2n, 60);
   for (const key of ['c', 'a', '\u00ff', 'B']) lessor.attach(1n, key);
-  const deleted: (readonly string[])[] = [];
-  lessor.revoke(1n, (keys) => deleted.push(keys));
-  lessor.revoke(2n, (keys) => deleted.push(keys));
-  expect(deleted).toEqual([['B', 'a', 'c', '\u00ff']]);
+  expect([1n, 2n].map((id) => allAtOnce(lessor.sortKeys(id)))).toEqual([['B', 'a', 'c', '\u00ff'], []]);
+  lessor.revoke(1n);
+  lessor.revoke(2n);
   expect(lessor.count).toBe(0);
   expect(lessor.leaseOf('a')).toBe(0n);
-  expect(() => lessor.revoke(1n, none)).toThrow(error('lease-not-found'));
+  expect(() => lessor.revoke(1n)).toThrow(error('lease-not-found'));
 });
 
 it('keys are attached to one lease and detached again', () => {
@@ -76,7 +75,7 @@ it('leases expire only on the primary', async () => {
   lessor.grant(2n, 5);
   await clock.advance(9_999);
   expect(expired).toEqual(['65000: 2']);
-  lessor.revoke(2n, none);
+  lessor.revoke(2n);
   await clock.advance(1);
   expect(expired).toEqual(['65000: 2', '70000: 1']);
 });
@@ -87,7 +86,7 @@ it('an expired lease is reported again until it is revoked', async () => {
   lessor.grant(1n, 10);
   await clock.advance(25_000);
   expect(expired).toEqual(['10000: 1', '17000: 1', '24000: 1']);
-  lessor.revoke(1n, none);
+  lessor.revoke(1n);
   await clock.advance(60_000);
   expect(expired).toHaveLength(3);
 });
@@ -142,7 +141,7 @@ it('renewing an expired lease waits for its revocation', async () => {
   }
   await clock.advance(1_000);
   expect(outcomes).toEqual([]);
-  lessor.revoke(1n, none);
+  lessor.revoke(1n);
   await clock.runTurns();
   expect(outcomes).toEqual(['1 lease-not-found']);
   lessor.demote();
@@ -200,7 +199,7 @@ it('leases survive a restart, including negative ids; the store restores their k
   lessor.grant(-5n, 80);
   lessor.grant(4n, 90);
   lessor.attach(1n, 'a');
-  lessor.revoke(4n, none);
+  lessor.revoke(4n);
   const again = openLessor({ backend }, clock).lessor;
   expect(await again.leases()).toEqual([-5n, 1n, 2n ** 62n]);
   expect(again.lookup(-5n)?.grantedTtl).toBe(80);

@@ -1,7 +1,7 @@
 import type { Backend, LeaseKeeper } from '@quorate/mvcc-store';
 import { ShardedMap } from '@quorate/mvcc-store/structures';
 import { type Clock, exponentialBounds, type Failpoints, Histogram, knob, Listeners, mark } from '@quorate/ports';
-import { type Account, allAtOnce, type HeldBytes, Sharing, type Slices } from '@quorate/scheduler';
+import { type Account, allAtOnce, type Computation, type HeldBytes, Sharing, type Slices } from '@quorate/scheduler';
 import { LeaseError } from '../lease-error.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { deadlineSpreader, Expiry } from './expiry.ts';
@@ -105,15 +105,13 @@ export class Lessor implements LeaseKeeper {
   }
 
   /**
-   * Applies a revocation. Calls `deleteKeys` (`Store.deleteKeys`) with the attached keys, sorted, if there are any.
+   * Applies a revocation. Delete the lease's keys (`sortKeys`) from the store first, which detaches them.
    *
    * @throws LeaseError `lease-not-found`
    */
-  revoke(id: bigint, deleteKeys: (keys: readonly string[]) => void): void {
+  revoke(id: bigint): void {
     const lease = this.#require(id);
-    const keys = allAtOnce(this.sortKeys(id));
-    if (keys.length > 0) deleteKeys(keys);
-    for (const key of keys) this.detach(id, key);
+    for (const key of allAtOnce(this.sortKeys(id))) this.detach(id, key);
     this.#leases.delete(id);
     this.#digest ^= lease.checksum;
     this.#expiry.forget(lease);
@@ -210,7 +208,7 @@ export class Lessor implements LeaseKeeper {
   }
 
   /** Lists the keys attached to a lease in order, in slices. An unknown lease has none. */
-  sortKeys(id: bigint): Generator<void, string[]> {
+  sortKeys(id: bigint): Computation<string[]> {
     return this.#mapKeys(id, (chunk) => chunk);
   }
 
@@ -313,7 +311,7 @@ export class Lessor implements LeaseKeeper {
    * Begins to watch the leases, the earliest first. Meanwhile they can be renewed and looked up as ever, and only
    * expire late.
    */
-  *#takeOver(term: Term): Generator<void, void> {
+  *#takeOver(term: Term): Computation<void> {
     const byDeadline = (a: Lease, b: Lease) => a.deadlineIn(term) - b.deadlineIn(term);
     const leases = yield* sortSlices(this.#leases.values(), byDeadline);
     const spread = leases.length >= unspreadLeases.max ? deadlineSpreader() : (deadlineMs: number) => deadlineMs;
@@ -341,14 +339,14 @@ export class Lessor implements LeaseKeeper {
 
   async #list<Item>(
     length: number,
-    slices: Generator<void, Item[]>,
+    slices: Computation<Item[]>,
     isAbandoned: () => boolean,
     account: Account | undefined,
   ): Promise<Item[]> {
     return this.#sharing.reads.run((held) => listWithin(held, length, until(isAbandoned, slices)), account);
   }
 
-  *#mapKeys<Key>(id: bigint, map: (chunk: KeyChunk) => readonly Key[]): Generator<void, Key[]> {
+  *#mapKeys<Key>(id: bigint, map: (chunk: KeyChunk) => readonly Key[]): Computation<Key[]> {
     const keys: Key[] = [];
     let count = 0;
     for (const chunk of this.#leases.get(id)?.keys?.snapshot() ?? []) {
@@ -362,7 +360,7 @@ export class Lessor implements LeaseKeeper {
   }
 
   /** Leases with the same deadline are sorted by id. On members other than the primary, that is all of them. */
-  *#listLeases(): Generator<void, bigint[]> {
+  *#listLeases(): Computation<bigint[]> {
     const term = this.#term;
     const compare = (a: Lease, b: Lease) => (term && a.deadlineIn(term) - b.deadlineIn(term)) || (a.id < b.id ? -1 : 1);
     const leases = yield* sortSlices(this.#leases.snapshot(), compare);
@@ -382,18 +380,14 @@ export class Lessor implements LeaseKeeper {
 }
 
 /** Waits for memory for a list of this length, and then makes it. */
-function* listWithin<Item>(
-  held: HeldBytes,
-  length: number,
-  slices: Generator<void, Item[] | undefined>,
-): Slices<Item[]> {
+function* listWithin<Item>(held: HeldBytes, length: number, slices: Computation<Item[] | undefined>): Slices<Item[]> {
   for (let wait = held.room(); wait; wait = held.room()) yield wait;
   held.add(length * itemBytes);
   return (yield* slices) ?? [];
 }
 
 /** Runs slices, and gives up as soon as `isOver` returns true. */
-function* until<Result>(isOver: () => boolean, slices: Generator<void, Result>): Generator<void, Result | undefined> {
+function* until<Result>(isOver: () => boolean, slices: Computation<Result>): Computation<Result | undefined> {
   while (!isOver()) {
     const { done, value } = slices.next();
     if (done) return value;

@@ -21,7 +21,7 @@ it('a new primary comes to its leases in later turns, and serves them meanwhile'
   expect(watch).not.toHaveBeenCalled();
   expect(lessor.lookup(last)?.remainingTtl).toBe(11);
   expect(lessor.renewAtOnce(last)).toBe(10);
-  lessor.revoke(last - 1n, () => {});
+  lessor.revoke(last - 1n);
   await clock.advance(10_000);
   expect(expiredIds).toEqual([[last]]);
   await clock.advance(30_000);
@@ -77,7 +77,7 @@ it.each(['revoked', 'renewed'])('short leases stay short if others are %s during
   // Some runs are sorted by now, but not merged.
   for (let slice = 0; slice < 20; slice++) await Promise.resolve();
   for (const id of some) {
-    if (what === 'revoked') lessor.revoke(id, () => {});
+    if (what === 'revoked') lessor.revoke(id);
     else void lessor.renew(id);
   }
   await clock.runTurns();
@@ -92,7 +92,7 @@ it('a list has every lease that stays, and none twice, while others come and go'
   let turns = 0;
   const regrant = () => {
     for (const id of ids.filter((id) => id % 2n === 0n)) {
-      lessor.revoke(id, () => {});
+      lessor.revoke(id);
       lessor.grant(id, 10);
     }
     if (++turns < 3) clock.nextTurn(regrant);
@@ -106,7 +106,7 @@ it('a list is of one moment, although each lease gives way to another meanwhile'
   const { lessor, clock } = withManyLeases();
   const listing = lessor.leases();
   for (let id = 1n; id <= last; id++) {
-    lessor.revoke(id, () => {});
+    lessor.revoke(id);
     lessor.grant(id + last, 10);
   }
   await clock.runTurns();

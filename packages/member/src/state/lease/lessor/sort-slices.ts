@@ -1,4 +1,5 @@
 import { knob } from '@quorate/ports';
+import type { Computation } from '@quorate/scheduler';
 
 /** Items handled in one slice. They take about a millisecond. */
 export const leaseSliceItems = knob('leaseSliceItems', 2_000, 2);
@@ -6,7 +7,7 @@ export const leaseSliceItems = knob('leaseSliceItems', 2_000, 2);
 export type Comparison<Item> = (a: Item, b: Item) => number;
 
 /** Sorts in slices and returns a new array. Few items are sorted without a pause. */
-export function* sortSlices<Item>(items: Iterable<Item>, compare: Comparison<Item>): Generator<void, Item[]> {
+export function* sortSlices<Item>(items: Iterable<Item>, compare: Comparison<Item>): Computation<Item[]> {
   let runs: Item[][] = [];
   let slice: Item[] = [];
   for (const item of items) {
@@ -28,7 +29,7 @@ export function* sortSlices<Item>(items: Iterable<Item>, compare: Comparison<Ite
   return runs[0] ?? [];
 }
 
-function* merge<Item>(a: Item[], b: readonly Item[], compare: Comparison<Item>): Generator<void, Item[]> {
+function* merge<Item>(a: Item[], b: readonly Item[], compare: Comparison<Item>): Computation<Item[]> {
   if (b.length === 0) return a;
   const isInOrder = compare(a.at(-1) as Item, b[0] as Item) <= 0;
   // An array that grows is copied in one go.
