@@ -22,6 +22,7 @@ const recordsPerKey = 0.25;
 export interface RecordPlace {
   readonly main: number;
   readonly sub: number;
+  readonly isTombstone: boolean;
 }
 
 /** The records that the first of some watchers need, in order. */
@@ -59,8 +60,9 @@ export function findRecords(
       for (let at = entries.positionAt(entry, known - 1); at >= 0 && workLeft >= 0; at--, workLeft--) {
         const main = entries.mainAt(entry, at);
         if (main < nextRevision) break;
-        places.push({ main, sub: entries.subAt(entry, at) });
-        bytes += entries.isTombstoneAt(entry, at) ? 0 : entries.valueBytesAt(entry, at);
+        const isTombstone = entries.isTombstoneAt(entry, at);
+        places.push({ main, sub: entries.subAt(entry, at), isTombstone });
+        bytes += isTombstone ? 0 : entries.valueBytesAt(entry, at);
       }
       return workLeft >= 0;
     });

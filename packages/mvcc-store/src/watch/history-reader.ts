@@ -1,5 +1,5 @@
 import { type Clock, knob, mark } from '@quorate/ports';
-import { isTombstoneKey, mainOf, revisionKey, subOf } from '@quorate/protocol/conventions';
+import { isTombstoneKey, mainOf, revisionKey, subOf, tombstoneKey } from '@quorate/protocol/conventions';
 import { keyOf, keyTextOf } from '../history/record-reader.ts';
 import { encodeDeleted } from '../state/key-value.ts';
 import { type StoreState, stateOf } from '../state/store-state.ts';
@@ -102,7 +102,7 @@ export class HistoryReader {
   #fetchPlaces(places: readonly RecordPlace[]): Promise<void> | undefined {
     const { backend } = this.#state;
     if (!backend.isSlow || places.length === 0) return undefined;
-    const keys = places.slice(-this.slice.planFetch()).map(({ main, sub }) => revisionKey(main, sub));
+    const keys = places.slice(-this.slice.planFetch()).map(keyOfPlace);
     this.#fetchedRecords = keys.length;
     return backend.fetch('key', { keys, isTransient: true });
   }
@@ -119,16 +119,11 @@ export class HistoryReader {
   }
 
   #visitPlaces(places: readonly RecordPlace[], visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean): void {
-    for (let at = places.length - 1, goesOn = true; at >= 0 && goesOn; at--) {
-      const { main, sub } = places[at] as RecordPlace;
-      let isThere = false;
-      const visitOne = (recordKey: Uint8Array, kv: Uint8Array) => {
-        isThere = mainOf(recordKey) === main && subOf(recordKey) === sub;
-        if (isThere) goesOn = visit(recordKey, kv);
-        return false;
-      };
-      this.#store.visitHistory(main, visitOne, sub, this.#isTransient);
-      if (!isThere) throw this.#state.missing(main, sub);
+    const bucket = this.#state.backend.bucket('key');
+    for (let at = places.length - 1; at >= 0; at--) {
+      const place = places[at] as RecordPlace;
+      const key = keyOfPlace(place);
+      if (!visit(key, this.#state.checked(place.main, place.sub, bucket.get(key, this.#isTransient)))) return;
     }
   }
 
@@ -206,6 +201,10 @@ export class HistoryReader {
     this.revision = revision;
     this.sub = 0;
   }
+}
+
+function keyOfPlace({ main, sub, isTombstone }: RecordPlace): Uint8Array {
+  return isTombstone ? tombstoneKey(main, sub) : revisionKey(main, sub);
 }
 
 /** The event of a record in the database. */

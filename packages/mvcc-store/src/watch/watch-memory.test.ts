@@ -2,8 +2,9 @@ import { Database } from '@quorate/bbolt';
 import { turnKnobs } from '@quorate/ports';
 import { VirtualClock } from '@quorate/ports/simulated';
 import { Account, limits, Sharing } from '@quorate/scheduler';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { Backend } from '../backend/backend.ts';
+import { stateOf } from '../state/store-state.ts';
 import type { StoreOptions } from '../store/store-options.ts';
 import { ChunkListener } from '../testdata/chunk-listener.ts';
 import { put, remove, txn } from '../testdata/requests.ts';
@@ -47,14 +48,11 @@ it('history is read once for the watchers of a stream that pauses after each bat
   for (let at = 0; at < 500; at++) store.put(put(`k${100 + (at % 50)}/`, 'v'.repeat(500)));
   const listener = new ChunkListener(hub);
   listener.batchesMax = 1;
-  let records = 0;
-  const visitHistory = store.visitHistory.bind(store);
-  store.visitHistory = (revision, visit, sub) =>
-    visitHistory(revision, (...all) => ++records > 0 && visit(...all), sub);
+  const records = vi.spyOn(stateOf(store), 'checked').mock.calls;
   for (let id = 0; id < 50; id++) listener.watch(id, `k${100 + id}/`, `k${100 + id}0`, { startRevision: 1 });
   await drain(listener);
   expect(eventsIn(listener.take())).toBe(500);
-  expect(records).toBeLessThan(600);
+  expect(records.length).toBeLessThan(600);
 });
 
 it('a watcher of few keys reads only its own records', async () => {
@@ -62,14 +60,12 @@ it('a watcher of few keys reads only its own records', async () => {
   for (let round = 0; round < 3; round++) fill(100, 1);
   written(store.deleteRangeSliced(remove('k', 'l')));
   const listener = new ChunkListener(hub);
-  let records = 0;
-  const visitHistory = store.visitHistory.bind(store);
-  store.visitHistory = (revision, visit, sub) =>
-    visitHistory(revision, (...all) => ++records > 0 && visit(...all), sub);
+  const records = vi.spyOn(stateOf(store), 'checked').mock.calls;
   listener.watch(0, 'k150', '', { startRevision: 53, prevKv: true });
   await drain(listener);
   expect(listener.take()).toEqual(['0@302: +k150=v 152 (v), +k150=v 252 (v), -k150 302 (v)']);
-  expect(records).toBe(3);
+  // The events, and their previous values.
+  expect(records.length).toBe(6);
 });
 
 it.each([1, 100])('overlapping ranges on %i streams share a large event, and it is charged once', async (streams) => {
