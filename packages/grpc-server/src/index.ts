@@ -33,7 +33,3 @@ export { clientRoutes, observabilityRoutes } from './endpoints/routes.ts';
 export { type HttpHandler, type HttpRequest, type HttpResponse, plainText, redirectTo } from './http/http-message.ts';
 export { HttpRouter } from './http/http-router.ts';
 export { ClientListener, type ClientListenerOptions } from './listener/client-listener.ts';
-
-// For gRPC clients, and for listeners of other protocols that share the event loop with this one.
-
-// For programs written for earlier releases.

@@ -3,7 +3,7 @@ import { MessageType, RaftMessage } from './gen/raftpb.ts';
 
 // What members tell each other in fields that raft does not use in that type of message. etcd ignores it.
 
-/** A heartbeat's response says how well its sender is suited to lead. etcd and earlier releases send 0. */
+/** A heartbeat's response says how well its sender is suited to lead. etcd sends 0. */
 export function setStanding(heartbeatResponse: RaftMessage, standing: number): void {
   heartbeatResponse.rejectHint = standing < 0 ? -2 * standing - 1 : 2 * standing;
 }
@@ -23,7 +23,7 @@ export function setProposalId(proposal: RaftMessage, { sender, number }: Proposa
   proposal.index = number;
 }
 
-/** Undefined for the proposals of etcd and earlier releases. */
+/** Undefined for the proposals of etcd. */
 export function proposalIdIn({ logTerm: sender, index: number }: RaftMessage): ProposalId | undefined {
   return number === 0 ? undefined : { sender, number };
 }

@@ -74,8 +74,6 @@ export const limits = {
   loginsOfAddress: places(256, 'such logins from one address, once half of those places are taken'),
   forwarded: places(64, 'requests passed on to other members, each with a connection of its own'),
   renewalsAtEtcd: places(192, 'renewals sent to an etcd leader, which takes one on each connection'),
-  renewalsAtEarlier: places(80, 'the same for an earlier release, which closes connections beyond 100'),
-  renewals: places(48, 'what its followers fall back to together when it does'),
   leaseQuestions: places(64, 'questions about leases sent to the leader, each with a connection of its own'),
   leaseKeys: places(2, 'long lists of the keys of a lease being fetched from the leader, of up to 128 MiB each'),
 

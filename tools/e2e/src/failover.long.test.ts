@@ -6,7 +6,6 @@ import { KvClient } from './client/kv-client.ts';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { Cluster } from './process/cluster.ts';
 import type { MemberProcess } from './process/member-process.ts';
-import { findEarlierRelease } from './programs/earlier-release.ts';
 
 /** Writes without a pause at each member while something happens. Resolves with each put's revision or error. */
 async function writeDuring(members: readonly MemberProcess[], happen: () => Promise<unknown>): Promise<unknown[]> {
@@ -65,22 +64,14 @@ it('a member that stops finishes a write that has to wait for the next leader', 
   await stopped;
 }, 240_000);
 
-const servers = [
-  ...(['3.4', '3.5', '3.6', '3.7'] as const).map((version) => ({
-    name: `etcd ${version}`,
-    kind: 'etcd' as const,
-    found: findRealEtcd('etcd', version),
-  })),
-  {
-    name: 'the first release',
-    kind: 'quorate' as const,
-    found: findEarlierRelease('861e032d'),
-  },
-].flatMap(({ found, ...server }) => ('path' in found ? [{ ...server, program: [found.path] }] : []));
+const servers = (['3.4', '3.5', '3.6', '3.7'] as const).flatMap((version) => {
+  const found = findRealEtcd('etcd', version);
+  return 'path' in found ? [{ name: `etcd ${version}`, program: [found.path] }] : [];
+});
 
 // Proposing a write again is safe beside these servers only because of this.
 it.for(servers)('$name takes a proposal only in the term that it carries', { timeout: 240_000 }, async (server) => {
-  await using cluster = await Cluster.start([{ kind: server.kind, program: server.program, flags: ['--logger=zap'] }]);
+  await using cluster = await Cluster.start([{ kind: 'etcd', program: server.program, flags: ['--logger=zap'] }]);
   using view = new ClusterView();
   const { member, term } = await view.leader(cluster.members);
   const { clusterId = 0n, memberId = 0n } = (await view.status(member)).header ?? {};

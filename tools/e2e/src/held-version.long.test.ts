@@ -1,5 +1,5 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findRealEtcd } from '@quorate/real-etcd';
 import { describe, expect, it, vi } from 'vitest';
@@ -8,7 +8,6 @@ import { addMember, removeMember } from './cluster/membership.ts';
 import { Etcdctl } from './etcdctl/etcdctl.ts';
 import { Cluster } from './process/cluster.ts';
 import { type MemberOptions, MemberProcess } from './process/member-process.ts';
-import { findEarlierRelease } from './programs/earlier-release.ts';
 import { inRepository } from './programs/repository.ts';
 import type { ServerKind } from './programs/server-program.ts';
 
@@ -216,27 +215,6 @@ for (const release of ['3.5', '3.6'] as const) {
   });
 
   if (release !== '3.5') continue;
-  it.runIf('path' in etcd)(
-    'the setting of upgrading.md keeps the way back open through a rollback to 0.2.3',
-    async () => {
-      const manual = readFileSync(inRepository('docs/upgrading.md'), 'utf8');
-      const [, name = '', value = ''] = /set `(\w+)=(\w+)` on every member before you go back/.exec(manual) ?? [];
-      const earlier = findEarlierRelease('087f732f');
-      if ('missing' in earlier) throw new Error(earlier.missing);
-      await using cluster = await startEtcd(1);
-      const { members } = cluster;
-      await switchTo('quorate', members);
-      for (const member of members) {
-        member.setEnvironment(name, value);
-        member.runAs('quorate', [earlier.path]);
-      }
-      await switchTo('quorate', members);
-      await expectHeld(members);
-      await switchTo('etcd', members);
-      expect(await etcdctl(members, 'get', 'check2')).toBe('check2\nvalue 2\n');
-    },
-  );
-
   it.runIf('path' in etcd)(`one member holds ${release} against the leader, until it is told not to`, async () => {
     await using cluster = await startEtcd(3);
     using view = new ClusterView();

@@ -1,18 +1,14 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { describe, it } from 'vitest';
 import { ClusterView } from './cluster/cluster-view.ts';
 import { WriteLoad } from './load/write-load.ts';
 import { Cluster } from './process/cluster.ts';
 import type { MemberProcess } from './process/member-process.ts';
 import { findEarlierRelease } from './programs/earlier-release.ts';
-import { inRepository } from './programs/repository.ts';
 import { serverProgram } from './programs/server-program.ts';
 import { call } from './scenarios/suite/gateway.ts';
 
-const formats = inRepository('packages/member/src/testdata/stored-formats');
-const commits = readdirSync(formats)
-  .filter((name) => name.endsWith('.json'))
-  .map((name) => (JSON.parse(readFileSync(`${formats}/${name}`, 'utf8')) as { commit: string }).commit);
+/** Releases whose members may run beside today's. Of older ones, `stored-formats.test.ts` opens the data. */
+const releases = [{ version: '0.4.0', commit: 'e5d5cd8a' }];
 
 /** Replaces a member's program while the others serve. */
 async function runAs(member: MemberProcess, program: string, cluster: Cluster, load: WriteLoad): Promise<void> {
@@ -25,7 +21,7 @@ async function runAs(member: MemberProcess, program: string, cluster: Cluster, l
   await load.more(50);
 }
 
-describe.each(commits)('members of %s', (commit) => {
+describe.each(releases)('members of $version', ({ commit }) => {
   const release = findEarlierRelease(commit);
   if ('missing' in release) console.log(`upgrade from ${commit}: not tested: ${release.missing}`);
 
@@ -34,11 +30,11 @@ describe.each(commits)('members of %s', (commit) => {
     await using cluster = await Cluster.start([1, 2, 3].map(() => ({ kind: 'quorate', program: [old] })));
     using view = new ClusterView();
     await using load = new WriteLoad({ endpoints: cluster.endpoints, perSecond: 100 });
-    await call(cluster.members[0] as MemberProcess, 'auth/user/add', { name: 'first', options: { no_password: true } });
     const steps = [...cluster.members, ...cluster.members].map((member, at) => ({ member, isUpgrade: at < 3 }));
     for (const [number, { member, isUpgrade }] of steps.entries()) {
       await runAs(member, isUpgrade ? serverProgram('quorate') : old, cluster, load);
-      for (const asked of cluster.members) {
+      // An old member gets the first user, which it refuses unless the upgraded one announces what it waits for.
+      for (const asked of cluster.members.toReversed()) {
         const name = `${number}-${asked.name}`;
         await call(asked, 'auth/user/add', { name, options: { no_password: true } });
         await call(asked, 'lease/grant', { TTL: 600 });

@@ -45,7 +45,7 @@ export function remotePeers(
         () => undefined,
         (error) => {
           const { status, message } = error as PeerError;
-          if (status === 404) return { isFinal: true, reason: 'another member runs etcd or an earlier release' };
+          if (status === 404) return { isFinal: true, reason: 'another member runs etcd' };
           if (status !== refusalStatus.final && status !== refusalStatus.notYet) throw error;
           return { isFinal: status === refusalStatus.final, reason: message.trim() };
         },

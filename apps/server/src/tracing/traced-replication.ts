@@ -65,7 +65,8 @@ export function tracedTransport(transport: PeerTransport, steps: WriteSteps, clo
       transport.removePeer(id);
     },
     activeSinceMs: (id) => transport.activeSinceMs(id),
-    ...(transport.entryKindsOf ? { entryKindsOf: (id) => transport.entryKindsOf?.(id) } : {}),
+    entryKindsOf: (id) => transport.entryKindsOf(id),
+    urlsOf: (id) => transport.urlsOf(id),
     stop: () => transport.stop(),
   };
 }

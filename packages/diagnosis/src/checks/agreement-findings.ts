@@ -19,7 +19,7 @@ export function agreementOf({ members, hashedRevision }: ClusterView): Agreement
   if (members.length < 2 || revisions.length === 0) return undefined;
   const others = members.filter((member) => member.metrics !== undefined && metricOf(member, gauge) === undefined);
   if (others.length > 0) {
-    return { revision: 0, text: `etcd and earlier releases take no part in comparing keys: ${namesOf(others)}.` };
+    return { revision: 0, text: `etcd takes no part in comparing keys: ${namesOf(others)}.` };
   }
   const revision = Math.min(...revisions);
   if (revision <= 0) return { revision, text: 'Not all members are known to agree yet.' };

@@ -23,8 +23,6 @@ export interface MemberView {
   readonly unreadyMetrics?: string | undefined;
   /** Whether it has stored and applied an entry that was proposed during the check; `undefined` if not known. */
   readonly keepsUp?: boolean | undefined;
-  /** How often it had synced its log before that entry, if it runs a release that does not tell what it has synced. */
-  readonly earlierSyncs?: number | undefined;
   readonly start?: StartView | undefined;
   /** Whether it responds, but does not show its status to this user. */
   readonly isRefusing?: boolean;
@@ -44,7 +42,7 @@ export type ListedMember = Pick<MemberView, 'id' | 'name' | 'clientUrls' | 'peer
 /** Whether a member could start again. */
 export interface StartView {
   readonly problems: readonly StartProblem[];
-  /** `outside`: it runs etcd or an earlier release, which do not check themselves. `stale`: the result is not fresh. */
+  /** `outside`: it runs etcd, which does not check itself. `stale`: the result is not fresh. */
   readonly basis: 'own' | 'outside' | 'stale';
 }
 

@@ -23,7 +23,7 @@ export function damageFindings({ members }: ClusterView): Finding[] {
     if (repairs >= repairsMaxDefault) {
       return [found('critical', 'database-damaged/exhausted', `${seen} It was repaired ${often}.`)];
     }
-    // Earlier releases do not say which kind of damage it is.
+    // Its metrics may be out of reach.
     const outvoted = metricOf(member, 'quorate_database_outvoted');
     const kind = outvoted === undefined ? 'either' : outvoted === 1 ? 'outvoted' : 'repairing';
     return [found('critical', `database-damaged/${kind}`, seen)];

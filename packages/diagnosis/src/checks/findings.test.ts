@@ -59,7 +59,7 @@ it('members agree up to the lowest revision that one of them has confirmed, unle
   );
   expect(textFor(`${upTo(9)}quorate_differing_members 1\n`, upTo(7))).toBe('All members agree up to revision 7.');
   expect(textFor(upTo(9), upTo(0))).toBe('Not all members are known to agree yet.');
-  expect(textFor(upTo(9), '')).toBe('etcd and earlier releases take no part in comparing keys: m2.');
+  expect(textFor(upTo(9), '')).toBe('etcd takes no part in comparing keys: m2.');
   expect(textFor('', '')).toBeUndefined();
 });
 
@@ -399,7 +399,7 @@ it.each([
   expect(texts).toEqual(like(new RegExp(`different ${what}, .* refused by m1\\. .* returns by itself`)));
 });
 
-it('the kind of damage comes from a metric, and earlier releases get the steps for both', () => {
+it('the kind of damage comes from a metric, and a member without metrics gets the steps for both', () => {
   const adviceWith = (metrics: string, problem: string) =>
     textsOf([member(1), { ...member(2, { errors: [databaseDamagedPrefix + problem] }), metrics }, member(3)])[0];
   expect(adviceWith('quorate_database_outvoted 1', 'other words')).toMatch(/\)\. Restart it with --auto-replace/);

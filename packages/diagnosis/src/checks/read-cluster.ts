@@ -12,7 +12,7 @@ import {
   metricOf,
 } from './cluster-view.ts';
 import { hexId } from './format.ts';
-import { type Expectation, withEarlierSyncs, withProgress } from './read-progress.ts';
+import { type Expectation, withProgress } from './read-progress.ts';
 import { readPrefixQuotas, readSpace } from './read-space.ts';
 import { readStart } from './read-start.ts';
 
@@ -226,7 +226,7 @@ async function withStatus(
     if (responder.clusterId !== clusterId) return asApart(listed, responder);
     if (responder.memberId !== listed.id) throw new Error('its advertised client URL leads to another member');
     const status = await statusOf(source, listed.id, answer, startMs, gaps);
-    return withEarlierSyncs(source, { ...listed, status, error: undefined });
+    return { ...listed, status, error: undefined };
   } catch (error) {
     const isRefusing = isRefusal(error as Error);
     if (isRefusing) noteGap(gaps, 'the status', listed.id)(error as Error);

@@ -6,8 +6,6 @@ import { hangOf } from './progress-findings.ts';
 
 const pauseMs = 250;
 
-const logSyncs = 'etcd_disk_wal_fsync_duration_seconds_count';
-
 /** A commit to the database that has taken longer is watched until it ends, or counts as a hang. */
 const commitSeconds = 0.1;
 
@@ -52,14 +50,5 @@ function hasStored(member: MemberView, index: number): boolean | undefined {
   // etcd applies only while its log is written. Quorate may apply an entry before it is on disk.
   const synced = metricOf(member, 'quorate_log_synced_index');
   if (synced !== undefined) return synced >= index;
-  if (member.status?.build === undefined) return true;
-  // A disk that hangs finishes no sync. Without any, the member runs with --unsafe-no-fsync.
-  return member.earlierSyncs ? (metricOf(member, logSyncs) ?? 0) > member.earlierSyncs : undefined;
-}
-
-/** Call it before the entry is proposed. Releases before 0.3 tell only how often they have synced their log. */
-export async function withEarlierSyncs(source: ClusterSource, member: MemberView): Promise<MemberView> {
-  if (!/^0\.[0-2]\./.test(member.status?.build ?? '')) return member;
-  const metrics = await source.fetchText('metrics', member.id).catch(() => undefined);
-  return { ...member, earlierSyncs: metricOf({ ...member, metrics }, logSyncs) };
+  return member.status?.build === undefined ? true : undefined;
 }

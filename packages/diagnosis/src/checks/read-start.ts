@@ -1,4 +1,4 @@
-import { type ClusterSource, isUnknownMethod } from './cluster-source.ts';
+import type { ClusterSource } from './cluster-source.ts';
 import type { MemberView, StartView } from './cluster-view.ts';
 
 const pauseMs = 250;
@@ -20,10 +20,7 @@ export async function readStart(source: ClusterSource, member: MemberView, isWat
   const beganMs = performance.now();
   for (let questions = 1; ; questions++) {
     const ageMs = isWatching ? watchedAgeMsMax : Math.floor(performance.now() - beganMs);
-    const answer = await source
-      .call<Json>('support/checkstart', { max_age_ms: `${ageMs}` }, member.id)
-      .catch((error) => (isUnknownMethod(error) ? undefined : Promise.reject(error)));
-    if (answer === undefined) return fromOutside(source, member);
+    const answer = await source.call<Json>('support/checkstart', { max_age_ms: `${ageMs}` }, member.id);
     const problems = (answer.problems ?? []).map(({ check = '', text = '', peer_id: peerId }) => ({
       check,
       text,

@@ -44,8 +44,7 @@ export function obstaclesToReturn(member: MemberView, { members }: ClusterView):
 export function uncheckedOf(member: MemberView, { members }: ClusterView): string | undefined {
   const outside = members.filter(({ start }) => start?.basis === 'outside');
   if (outside.includes(member)) {
-    const program = member.status?.build === undefined ? 'etcd' : 'an earlier release';
-    return `It runs ${program}, so its configuration, keys, CA files, directories and new connections to the others could not be checked.`;
+    return 'It runs etcd, so its configuration, keys, CA files, directories and new connections to the others could not be checked.';
   }
   return outside.length > 0 ? `New connections to it from ${namesOf(outside)} could not be checked.` : undefined;
 }

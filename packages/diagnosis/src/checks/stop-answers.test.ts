@@ -21,8 +21,7 @@ interface Trouble {
   readonly unreached?: readonly number[];
   /** Lines of its metrics, or why they cannot be read. */
   readonly metrics?: string | Error | ((readings: number) => string);
-  /** Its release of Quorate, or `etcd`. Default: today's. */
-  readonly build?: string;
+  readonly build?: 'etcd';
   /** Its responses to the question whether it could start again, by their number. */
   readonly start?: (count: number) => object;
 }
@@ -47,7 +46,7 @@ async function check(...troubles: Trouble[]) {
       if (path === 'maintenance/alarm' && !commits) throw new Error('timed out');
       if (path === 'maintenance/alarm') raftIndex = '11';
       const build = troubles[Number(id) - 1]?.build;
-      if (path === 'build/status') return { version: build ?? '0.3.0' } as Answer;
+      if (path === 'build/status') return { version: '0.4.0' } as Answer;
       if (path === 'support/checkstart' && build) throw new Error('Unimplemented');
       if (path === 'support/checkstart') return (troubles[Number(id) - 1]?.start?.(++questions) ?? {}) as Answer;
       const status = {
@@ -69,8 +68,7 @@ async function check(...troubles: Trouble[]) {
       const count = readings.filter((each) => each === id).length;
       const applied = commits && count > lateFor ? 11 : 10;
       const more = typeof metrics === 'string' ? metrics : metrics(count);
-      const syncs = `etcd_disk_wal_fsync_duration_seconds_count ${raftIndex}`;
-      const synced = build ? syncs : `quorate_log_synced_index ${applied}`;
+      const synced = build ? '' : `quorate_log_synced_index ${applied}`;
       return ['etcd_server_id 1', `etcd_server_proposals_applied_total ${applied}`, ...links, more, synced].join('\n');
     },
     isVacant: async (url) => {
@@ -98,14 +96,13 @@ const third = (metrics: Trouble['metrics'] = '') => [{}, {}, { metrics }];
 const problem = (check: string, peer_id?: string) => ({
   start: () => ({ problems: [{ check, text: 'broken', peer_id }] }),
 });
-const syncs = (count: number) => ({ build: '0.2.3', metrics: `etcd_disk_wal_fsync_duration_seconds_count ${count}` });
 const walled = { isWalled: true };
 const tunnelled = { isWalled: true, isTunnelled: true };
 const down = { isDown: true };
 const downHere = { isDown: true, isHere: true };
 const alone = { isLeaderless: true, unreached: [2, 3] };
 const mute = { metrics: new Error('404') };
-const etcd = { build: 'etcd' };
+const etcd = { build: 'etcd' } as const;
 const short = { metrics: 'quorate_memory_is_short 1' };
 const stalled = (seconds: number) => `quorate_disk_stalled_seconds{file="database"} ${seconds}`;
 const probed = (seconds: number) => `quorate_peer_probe_seconds{Remote="2"} ${seconds}`;
@@ -125,9 +122,6 @@ it.each<[string, Trouble[], string, string[]]>([
   ['a database hangs', third(stalled(9)), 'nny', ['disk-hangs']],
   ['a database has just begun to hang', third((count) => stalled(count / 4)), 'nny', ['disk-hangs']],
   ['a commit takes a second', third((count) => stalled(count < 5 ? count / 4 : 0)), 'yyy', []],
-  ['two run 0.2, and sync the entry', [{}, { build: '0.2.3' }, { build: '0.2.3' }], 'yyy', []],
-  ['one runs 0.2, has applied the entry, and finishes no sync', [{}, {}, syncs(7)], 'nny', ['member-behind']],
-  ['one runs 0.2 without syncs', [{}, {}, syncs(0)], '??y', []],
   ['two are down, which looks like a firewall', [alone, down, down], 'n??', ['member-down']],
   ['only the list of members comes through a tunnel', [tunnelled, tunnelled, tunnelled], '???', ['member-down']],
   ['two are down, and we ask on the machine of one', [alone, downHere, down], 'nyy', ['member-down']],
@@ -210,10 +204,10 @@ it.each<[string, Trouble[], string, string[]]>([
 });
 
 it('a yes says what could not be checked', async () => {
-  expect((await check({}, etcd, { build: '0.2.3' })).texts).toEqual([
-    'm1 can be stopped now. New connections to it from m2 and m3 could not be checked.',
+  expect((await check({}, etcd, {})).texts).toEqual([
+    'm1 can be stopped now. New connections to it from m2 could not be checked.',
     expect.stringMatching(/^m2 can be stopped now\. It runs etcd, so .* could not be checked\.$/),
-    expect.stringMatching(/^m3 can be stopped now\. It runs an earlier release, so /),
+    'm3 can be stopped now. New connections to it from m2 could not be checked.',
   ]);
 });
 

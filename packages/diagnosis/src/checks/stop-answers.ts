@@ -227,11 +227,6 @@ function weaknessOf(member: MemberView, view: ClusterView): Weakness | undefined
   if (keepsUp === false) return { what: 'has not stored the latest write' };
   if (start?.problems.some(({ check }) => check === 'directories'))
     return { what: 'cannot create files, and exits at its next snapshot', serves: true };
-  if (keepsUp === undefined && member.earlierSyncs === 0)
-    return {
-      what: `runs Quorate ${status.build} without syncs, which cannot be checked until it is upgraded`,
-      isUnknown: true,
-    };
   const isChecked = keepsUp && start !== undefined && start.basis !== 'stale';
   return isChecked ? undefined : { what: 'could not be checked', isUnknown: true };
 }

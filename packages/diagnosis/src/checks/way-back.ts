@@ -45,7 +45,7 @@ export function wayBackOf({ members }: ClusterView): WayBack | undefined {
   return said(true, `${way} is still open.`, !holds.includes(undefined));
 }
 
-/** Undefined if that is not known, as for earlier releases. */
+/** Undefined if its metrics could not be read. */
 function holdsVersion(member: MemberView): boolean | undefined {
   if (member.status !== undefined && member.status.build === undefined) return false;
   const held = metricOf(member, 'quorate_holds_cluster_version');

@@ -10,6 +10,7 @@ import type { RepairOptions } from '../boot/repair/repair-options.ts';
 import type { MemberEnd } from '../replica/lifecycle.ts';
 import type { MemberOptions } from '../replica/member-options.ts';
 import type { PeerTransport } from '../replica/peers/peer-transport.ts';
+import { runsQuorate } from '../replica/version/entry-support.ts';
 import type { Damage } from '../state/database-damage.ts';
 import { MemberMeasures } from '../state/member-measures.ts';
 import { placeFlags } from '../tasks/before-serving/origin-messages.ts';
@@ -50,8 +51,8 @@ export interface OpenedMember {
   /** Of the data that its log begins with, if that is known. */
   readonly fingerprint: string | undefined;
   readonly isReachable: (memberId: bigint) => boolean;
-  /** Whether another member has announced this ability. */
-  readonly announces: (memberId: bigint, kind: string) => boolean;
+  /** Whether another member has connected, and runs Quorate. */
+  readonly runsQuorate: (memberId: bigint) => boolean;
   /** Whether another member has connected, and runs etcd. */
   readonly runsEtcd: (memberId: bigint) => boolean;
 }
@@ -105,12 +106,15 @@ export async function openMember(start: Start): Promise<OpenedMember> {
   const member = await Member.open({ ...options, sharing, joiner, signal }, ended.resolve);
   if (settings.autoReplace && !settings.forceNewCluster) await leaveMarkers(start, member);
   const isReachable = (id: bigint) => transport?.activeSinceMs(id) !== undefined;
-  const announces = (id: bigint, kind: string) => {
-    const kinds = transport?.entryKindsOf?.(id);
-    return kinds !== 'etcd' && kinds?.has(kind) === true;
+  const runsEtcd = (id: bigint) => transport?.entryKindsOf(id) === 'etcd';
+  return {
+    member,
+    runsEtcd,
+    ended: ended.promise,
+    fingerprint,
+    isReachable,
+    runsQuorate: (id) => !!transport && runsQuorate(transport, id),
   };
-  const runsEtcd = (id: bigint) => transport?.entryKindsOf?.(id) === 'etcd';
-  return { member, runsEtcd, ended: ended.promise, fingerprint, isReachable, announces };
 }
 
 /** Whether the member replaces a damaged database. It is opened again for that, which would force another cluster. */

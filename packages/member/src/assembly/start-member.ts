@@ -4,7 +4,6 @@ import { Sharing } from '@quorate/scheduler';
 import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, viewOf } from '../boot/join/bootstrap.ts';
 import { RecoveryState } from '../boot/recovery-state.ts';
-import { hashesRanges } from '../replica/version/entry-support.ts';
 import { hasRun } from '../state/cluster/successor.ts';
 import { damageIn } from '../state/database-damage.ts';
 import { OriginCheck } from '../tasks/before-serving/origin-check.ts';
@@ -173,7 +172,7 @@ function askerOf({ member, fingerprint }: OpenedMember) {
 }
 
 function corruptionChecks({ settings, machine, network }: Start, opened: OpenedMember): CorruptionChecks {
-  const { member, isReachable, announces, runsEtcd } = opened;
+  const { member, isReachable, runsQuorate, runsEtcd } = opened;
   const { corruptCheckMs, compactHashCheckMs } = settings;
   const logger = machine.log.named('member/corruption.ts');
   const { etcd } = network.peers;
@@ -189,7 +188,7 @@ function corruptionChecks({ settings, machine, network }: Start, opened: OpenedM
         () => false,
       ),
     ranges: {
-      canAnswer: (id) => isReachable(id) && announces(id, hashesRanges),
+      canAnswer: (id) => isReachable(id) && runsQuorate(id),
       hashOf: (urls, question, timeoutMs = rangeTimeoutMs) =>
         network.peers.hashOf(urls, askerOf(opened), question, timeoutMs),
     },

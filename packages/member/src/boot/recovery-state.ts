@@ -202,9 +202,8 @@ export class RecoveryState {
   }
 
   /** Call it before another member's database takes the place of this one's. */
-  noteCopy(from?: bigint, revision?: number): Promise<void> {
-    const copy = { from: from === undefined ? undefined : hexId(from), revision };
-    return this.changeDatabase({ kind: 'copied', copy });
+  noteCopy(revision?: number): Promise<void> {
+    return this.changeDatabase({ kind: 'copied', copy: { revision } });
   }
 
   /**

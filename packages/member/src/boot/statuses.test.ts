@@ -11,7 +11,7 @@ import {
 const logAfterAll = (...events: LogEvent[]) => events.reduce(logAfter, logStatusOf({}));
 const databaseAfterAll = (...events: DatabaseEvent[]) => events.reduce(databaseAfter, databaseStatusOf({}));
 const doubted = { kind: 'doubted', doubt: 'copied' } as const;
-const copied = { kind: 'copied', copy: { from: '2' } } as const;
+const copied = { kind: 'copied', copy: { revision: 2 } } as const;
 const outvoted = { kind: 'outvoted', wrong: { problem: 'it differs', trusted: ['2', '3'] } } as const;
 
 it('filling a new log does not end a doubt, and catching up does', () => {

@@ -53,8 +53,6 @@ export function logAfter(before: LogStatus, event: LogEvent): LogStatus {
 
 /** A database that came from another member, and has not been confirmed by a comparison since. */
 export interface DatabaseCopyNote {
-  /** The member that gave it, in hexadecimal; undefined if that is not known. */
-  readonly from?: string | undefined;
   /** Its revision when it was first opened. Undefined until then, so while its installation may be incomplete. */
   readonly revision?: number | undefined;
 }

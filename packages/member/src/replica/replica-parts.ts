@@ -31,7 +31,7 @@ import { LogCatchUp } from './snapshots/log-catch-up.ts';
 import { LogSnapshots } from './snapshots/log-snapshots.ts';
 import { SnapshotExchange } from './snapshots/snapshot-exchange.ts';
 import { ClusterVersion } from './version/cluster-version.ts';
-import { batchesRenewals, EntrySupport } from './version/entry-support.ts';
+import { EntrySupport, runsQuorate } from './version/entry-support.ts';
 import { RevisionRaise } from './version/revision-raise.ts';
 import { Abstention } from './voting/abstention.ts';
 import { AwaitedVoters } from './voting/awaited-voters.ts';
@@ -162,7 +162,7 @@ function requestParts(options: MemberOptions, booted: BootedMember, parts: Conse
     },
   });
   sharing.follow(limits.writes, (bytes) => pending.resize(bytes));
-  const support = new EntrySupport({ ...basics, learnersMax, state, transport });
+  const support = new EntrySupport({ memberId, learnersMax, state, transport });
   const writes = new WritePath({
     clock,
     ids,
@@ -311,12 +311,7 @@ function leaseParts(options: MemberOptions, { state }: BootedMember, parts: Core
     authRevision: () => (auth.isEnabled ? auth.revision : 0),
     revision: () => store.revision,
     leaderUrls: () => membership.get(leadership.leaderId)?.peerUrls ?? [],
-    leaderKind: () => {
-      const kinds = transport.entryKindsOf?.(leadership.leaderId);
-      if (kinds === 'etcd') return kinds;
-      return kinds?.has(batchesRenewals) && options.remote.renewLeases ? 'batching' : 'earlier';
-    },
-    followers: () => Math.max(1, membership.list().length - 1),
+    takesBatches: () => runsQuorate(transport, leadership.leaderId),
     confirmLeadership: () => leaseReads.leadership(),
     revoke: (id) => leaseProposals.revoke(id),
   });

@@ -1,14 +1,13 @@
 import { expect, it } from 'vitest';
 import { judge, type Opinion } from './hash-comparison.ts';
 
-/** Members from 1 on: a letter is a hash, `<2` a copy of member 2, `<?` of an unknown one, `!` outvoted, `-` silent. */
+/** Members from 1 on: a letter is a hash, `<` a copy, `!` outvoted, `-` silent. */
 function verdictOn(members: string, learners = 0) {
   const texts = members.split(' ');
   const opinions = texts.flatMap((text, at): Opinion[] => {
-    const source = /<(\d)/.exec(text)?.[1];
     const provenance = { isCopy: text.includes('<'), isOutvoted: text.includes('!') };
     const opinion = { memberId: BigInt(at + 1), hash: text.charCodeAt(0), ...provenance };
-    return text === '-' ? [] : [{ ...opinion, sourceId: source ? BigInt(source) : undefined }];
+    return text === '-' ? [] : [opinion];
   });
   const voterIds = texts.slice(0, texts.length - learners).map((_, at) => BigInt(at + 1));
   return judge(opinions, voterIds);
@@ -25,34 +24,31 @@ it.each([
   ['a a b b', [0n]],
   ['a a a b c', [4n, 5n]],
   ['a a! b', [0n]],
-  ['a<2 a b', [0n]],
-  ['a<? a b', [0n]],
-  ['a<3 a<3 b', [0n]],
-  ['a<3 a b', [0n]],
-  ['a<3 a b<2', [0n]],
-  ['a<2 a a<1 b b', [0n]],
-  ['a<2 a a b b', [4n, 5n]],
+  ['a< a b', [0n]],
+  ['a< a< b', [0n]],
+  ['a< a b<', [0n]],
+  ['a< a a< b b', [0n]],
+  ['a< a a b b', [4n, 5n]],
 ])('among %s, the suspects are %s', (members, suspectIds) => {
   expect(verdictOn(members).suspectIds).toEqual(suspectIds);
 });
 
 it('a learner does not count for a majority, but can be outvoted', () => {
   expect(verdictOn('a b - a', 1).suspectIds).toEqual([0n]);
-  expect(verdictOn('a<2 a b a', 1).suspectIds).toEqual([0n]);
+  expect(verdictOn('a< a b a', 1).suspectIds).toEqual([0n]);
   expect(verdictOn('a a - b', 1).suspectIds).toEqual([4n]);
 });
 
 it.each([
-  ['a<2 a -', false],
-  ['a<2 - a', false],
-  ['a<2 a a', true],
-  ['a<? - a', false],
-  ['a<? a a - -', true],
-  ['a<2 - a - -', false],
-  ['a<2 a<3 a', true],
-  ['a<2 a', true],
-  ['a<2 - a<2', false],
-  ['a<2 - a!', false],
+  ['a< a -', false],
+  ['a< - a', false],
+  ['a< a a', true],
+  ['a< a a - -', true],
+  ['a< - a - -', false],
+  ['a< a< a', true],
+  ['a< a', true],
+  ['a< - a<', false],
+  ['a< - a!', false],
 ])('among %s, whether the first is confirmed is %s', (members, isConfirmed) => {
   expect(verdictOn(members).independentIds.includes(1n)).toBe(isConfirmed);
 });

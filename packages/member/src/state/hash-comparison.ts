@@ -4,8 +4,6 @@ import { assert } from '@quorate/ports';
 export interface Provenance {
   /** Its database came from another member, and no independent member has confirmed it since. */
   readonly isCopy?: boolean;
-  /** That other member, if it is known. Only earlier releases use this. */
-  readonly sourceId?: bigint | undefined;
   /** It knows that a majority has other keys. */
   readonly isOutvoted?: boolean;
 }

@@ -34,7 +34,6 @@ const answers = {
   'cluster-version-unavailable': 'cluster-version-unavailable',
   'downgrade-in-process': 'downgrade-in-progress',
   'unknown-method': 'unknown-method',
-  'not-capable': 'not-capable',
 } as const satisfies Record<string, ServerErrorCode>;
 
 export type MemberErrorCode = keyof typeof answers;

@@ -52,8 +52,6 @@ export interface StateCopy extends StatePosition {
 export interface CheckedDatabase {
   readonly keys: RestoredKeys;
   readonly scan: OpeningScan;
-  /** The member that sent it. */
-  readonly from?: bigint;
 }
 
 /** A member reads all of a database before it works with it, at least this many bytes in a millisecond. */

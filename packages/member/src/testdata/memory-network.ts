@@ -132,6 +132,10 @@ class MemoryTransport implements PeerTransport {
     return this.#network.entryKinds.get(id);
   }
 
+  urlsOf(id: bigint): readonly string[] | undefined {
+    return this.peers.get(id);
+  }
+
   async stop(): Promise<void> {
     this.#network.detach(this.#id, this.#handler);
   }

@@ -12,7 +12,7 @@ export const RecordType = {
 
 /**
  * Says where writes begin, which tells damage from a torn write. It is the number of needless bytes in the varint of a
- * record's data length, so etcd and earlier releases read a marked record like any other.
+ * record's data length, so etcd reads a marked record like any other.
  */
 export const WriteMark = {
   None: 0,

@@ -9,7 +9,7 @@ export interface SyncedEnd {
   readonly birth?: bigint;
 }
 
-/** etcd and earlier releases ignore names that end like this. They only append, so the position stays true. */
+/** etcd ignores names that end like this. It only appends, so the position stays true. */
 export const syncedEndName = 'synced.tmp';
 
 /** Sequence, offset and birth as 64-bit numbers, and their checksum. It fits in a sector, so it is never torn. */

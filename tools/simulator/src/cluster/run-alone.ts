@@ -17,9 +17,11 @@ export const noNetwork: Omit<Network, 'listen'> = {
     updatePeer() {},
     removePeer() {},
     activeSinceMs: () => undefined,
+    entryKindsOf: () => undefined,
+    urlsOf: () => undefined,
     async stop() {},
   }),
-  remote: { serverVersion: refuse, renewLease: refuse, leaseTimeToLive: refuse, promote: refuse },
+  remote: { serverVersion: refuse, renewLease: refuse, renewLeases: refuse, leaseTimeToLive: refuse, promote: refuse },
   peers: {
     view: refuse,
     catchUp: refuse,

@@ -1,6 +1,5 @@
 import {
   type AppliedEntry,
-  announcedEntryKinds,
   hasRun,
   type InitialCluster,
   type Machine,
@@ -307,9 +306,6 @@ export class SimulatedCluster implements MachineHost {
       },
       onApplied: (kind, applied) => {
         const { life } = process;
-        if (machine.isOld && announcedEntryKinds.includes(kind)) {
-          this.violations.add('members get only entries that they can apply', `${machine.name} gets ${kind}`);
-        }
         const member = life.member ?? life.stopping;
         if (member) this.history.requestApplied(kind, member.state.store.revision);
         if (member && !life.clock.isDead) this.violations.guard(() => this.#applied(machine, life, member, applied));

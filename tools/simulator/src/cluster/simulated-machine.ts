@@ -71,7 +71,7 @@ function networkOf(cluster: MachineCluster, machine: SimulatedMember, life: Life
     createTransport({ memberId, fingerprint, gate }) {
       if (!life.clock.isDead) machine.id = memberId;
       Object.assign(life, { fingerprint, gate });
-      const entryKinds = machine.isEtcd ? 'etcd' : new Set(machine.isOld ? [] : announcedEntryKinds);
+      const entryKinds = machine.isEtcd ? 'etcd' : new Set(announcedEntryKinds);
       const urlsOf = (id: bigint) => cluster.members.flatMap((each) => (each.id === id ? each.url : []));
       return new SimulatedTransport(cluster.network, memberId, life, entryKinds, urlsOf);
     },

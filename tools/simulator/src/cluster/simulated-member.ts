@@ -85,8 +85,6 @@ export class SimulatedMember {
   options: MemberOptions | undefined;
   /** Makes its process busy; see `ProcessClock.lateMs`. */
   lateMs: (() => number) | undefined;
-  /** Whether it runs an old version, which announces no newer kinds of entries and cannot apply them. */
-  isOld = false;
   /** Whether it tells the others that it runs etcd. */
   isEtcd = false;
   /** Its `--leader-priority`. */

@@ -17,7 +17,6 @@ import { fetchCacheBytesMin } from './failover-drills.ts';
 import { describeFault, type FaultKind, isBrief, isIn, type PlannedFault } from './fault-plan.ts';
 import { mayLoseData } from './may-lose-data.ts';
 import { disarmAlarms, overlapChanges, raiseAlarms } from './odd-requests.ts';
-import { OldMembers } from './old-member.ts';
 import type { Operator } from './operator.ts';
 import {
   badWeather,
@@ -55,7 +54,6 @@ export class FaultInjector {
   readonly #random: SeededRandom;
   readonly #leaders: LeaderCheck;
   readonly #hungLogs: HungLogCheck;
-  readonly #oldMembers: OldMembers;
   readonly #badDisks: BadDisks;
   readonly #open = new Set<() => void>();
   /** Faults that wait for a mark. */
@@ -73,7 +71,6 @@ export class FaultInjector {
     this.#random = cluster.random.fork('faults');
     this.#leaders = new LeaderCheck(cluster);
     this.#hungLogs = new HungLogCheck(cluster);
-    this.#oldMembers = new OldMembers(cluster);
     this.#badDisks = new BadDisks(cluster, operator);
   }
 
@@ -336,8 +333,6 @@ export class FaultInjector {
         if (this.#operator.isBusy) return undefined;
         void this.#operator.fillSpace(500 + random.below(4_000));
         return () => {};
-      case 'old-member':
-        return this.#oldMembers.run(machine);
       case 'stranger': {
         const { endpoint, clock } = machine.life ?? {};
         clock?.run(() => endpoint?.handler.removedFromCluster(strangerId));

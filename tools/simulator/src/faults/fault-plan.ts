@@ -111,8 +111,6 @@ export const faultKinds = [
   'failing-read-once',
   /** Killed with more unapplied entries in the log than a member that accepts requests may have. */
   'backlog',
-  /** Runs an old version for a while, and clients ask for what it cannot apply: the others refuse. */
-  'old-member',
   /** Hands over leadership and closes its files, as after SIGTERM. */
   'stop',
   /** Forwarded proposals are delayed by seconds and duplicated, while leadership moves. */
@@ -197,7 +195,6 @@ const weights: Partial<Record<FaultKind, number>> = {
   'failing-read': 4,
   alarms: 4,
   backlog: 2,
-  'old-member': 6,
   'damaged-pages': 15,
 };
 

@@ -1,4 +1,3 @@
-import { announcedEntryKinds } from '@quorate/member';
 import type { SeededRandom } from '@quorate/ports/simulated';
 import { administer } from '../clients/exchange.ts';
 import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
@@ -59,8 +58,6 @@ export class LeaseDrill {
     const stage = {
       'distant leader': () => this.#keepAtDistance(undefined),
       'distant leader that runs etcd': () => this.#keepAtDistance('etcd'),
-      'distant leader without batches': () =>
-        this.#keepAtDistance(new Set(announcedEntryKinds.filter((kind) => kind !== 'batchesRenewals'))),
       'stalled disks': () => this.#stallDisks(),
       'large revocation': () => this.#removeMany('revocation'),
       'large deletion': () => this.#removeMany('deletion'),

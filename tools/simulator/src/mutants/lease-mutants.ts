@@ -23,8 +23,8 @@ export const leaseMutants: readonly Mutant[] = [
     bug: 'a distant follower forwards each renewal in a request of its own, 24 at a time',
     known,
     edits: [
-      { file: forwarder, find: 'this.#requests + 1 <= requestsMax', replace: 'this.#requests < 24' },
-      { file: forwarder, find: "kind === 'batching' ? leasesPerBatch.max : 1", replace: '1' },
+      { file: forwarder, find: 'this.#requests < requestsMax', replace: 'this.#requests < 24' },
+      { file: forwarder, find: 'isBatch ? leasesPerBatch.max : 1', replace: '1' },
     ],
     scenario: drill('distant leader'),
   },

@@ -253,23 +253,6 @@ export const otherMutants: readonly Mutant[] = [
     },
   },
   {
-    name: 'entries-for-nobody',
-    bug: 'a member proposes entries that an older member cannot apply, which ends it',
-    known: 'a rolling upgrade',
-    edits: [
-      {
-        file: 'packages/member/src/replica/version/entry-support.ts',
-        find: 'return newerKinds.has(kind) && !this.has(kind) ? this.#awaitSupport(kind) : undefined;',
-        replace: 'return undefined;',
-      },
-    ],
-    scenario: {
-      kinds: ['old-member'],
-      settings: fewClients,
-      promises: ['members get only entries that they can apply'],
-    },
-  },
-  {
     name: 'deleted-by-version',
     bug: 'a record whose version is 0 counts as a deletion, so hashes differ from etcd after some restores',
     known: 'a mixed cluster',

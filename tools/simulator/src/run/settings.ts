@@ -22,7 +22,6 @@ export const recoveryDrills = [
 export const leaseDrills = [
   'distant leader',
   'distant leader that runs etcd',
-  'distant leader without batches',
   'stalled disks',
   'large revocation',
   'large deletion',
@@ -290,7 +289,7 @@ function largeValuesOf(random: SeededRandom, given: Partial<Settings>): Pick<Set
 
 /** Those at a distance take seconds. */
 function leaseDrillOf(random: SeededRandom): number {
-  return random.oneIn(12) ? pick(random, [1, 2, 3, 4, 4, 4]) : 0;
+  return random.oneIn(12) ? pick(random, [1, 1, 2, 3, 3, 3]) : 0;
 }
 
 function flagsOf(random: SeededRandom) {

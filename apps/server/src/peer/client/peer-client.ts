@@ -1,5 +1,5 @@
 import { LeaseInternalRequest, LeaseKeepAliveRequest, LeaseKeepAliveResponse } from '@quorate/protocol';
-import { hexId, parseHexId } from '@quorate/protocol/conventions';
+import { hexId } from '@quorate/protocol/conventions';
 import { askerHeaders, decodeLeaseAnswer, type LeaseAnswer, type LeaseAsker } from '../framing/lease-question.ts';
 import { decodeOutcomes, encodeIntegers, type RenewalOutcome } from '../framing/renewal-batch.ts';
 import { notFromMember } from '../http/member-answer.ts';
@@ -23,9 +23,9 @@ export interface RemoteCluster extends ShownOrigin {
   readonly clusterId: bigint;
   /** The members as a JSON list. */
   readonly members: string;
-  /** Checksums of its users and leases. etcd and earlier releases send none. */
+  /** Checksums of its users and leases. etcd sends none. */
   readonly digests?: string;
-  /** How far it has seen the members' logs. etcd and earlier releases do not tell. */
+  /** How far it has seen the members' logs. etcd and Quorate 0.4 do not tell. */
   readonly positions?: string;
 }
 
@@ -77,7 +77,7 @@ export class PeerClient {
     return documentIn(await this.#ask(urls, { path: '/members/gateway', method: 'GET', headers: {} }, timeoutMs));
   }
 
-  /** Gets the checksums that a member remembers of its cluster's log, by index. etcd and earlier releases have none. */
+  /** Gets the checksums that a member remembers of its cluster's log, by index. etcd has none. */
   async milestones(urls: readonly string[], timeoutMs: number): Promise<Record<string, number>> {
     try {
       const answer = await this.#ask(urls, { path: '/members/milestones', method: 'GET', headers: {} }, timeoutMs);
@@ -115,7 +115,7 @@ export class PeerClient {
     }
   }
 
-  /** Renews up to 8,192 leases in one request. etcd and earlier releases respond with status 404. */
+  /** Renews up to 8,192 leases in one request. etcd responds with status 404. */
   async renewLeases(urls: readonly string[], ids: readonly bigint[], timeoutMs: number): Promise<RenewalOutcome[]> {
     const request = { path: '/leases/batch', method: 'POST' as const, headers: {}, body: encodeIntegers(ids) };
     return decodeOutcomes((await this.#ask(urls, request, timeoutMs)).body, ids.length);
@@ -191,14 +191,12 @@ export class PeerClient {
     const answer = documentIn(asked) as Record<string, number | undefined> & {
       header?: { revision?: number };
     };
-    const sourceId = parseHexId(String(answer.source_id));
     return {
       hash: answer.hash ?? 0,
       compactRevision: answer.compact_revision ?? 0,
       hashRevision: answer.hash_revision ?? 0,
       revision: answer.header?.revision ?? 0,
       ...(answer.is_copy ? { isCopy: true } : {}),
-      ...(sourceId ? { sourceId } : {}),
       ...(answer.is_outvoted ? { isOutvoted: true } : {}),
     };
   }

@@ -21,7 +21,7 @@ const askerHeader = 'x-quorate-asker';
 const authRevisionHeader = 'x-quorate-auth-revision';
 const answerTag = fieldTag(LeaseInternalResponse, 'leaseTimeToLiveResponse');
 
-/** etcd and earlier releases ignore them. */
+/** etcd ignores them. */
 export function askerHeaders(asker: LeaseAsker | undefined): Record<string, string> {
   return asker ? { [askerHeader]: `${hexId(asker.memberId)} ${asker.term}` } : {};
 }

@@ -73,14 +73,10 @@ export function streamHeaders(identity: PeerIdentity, peerId: bigint): Record<st
   };
 }
 
-/**
- * The kinds of entries that a sender can apply, besides those that every member can; `etcd` if it runs etcd. Members
- * that announce nothing are old.
- */
+/** The kinds of entries that a request for a stream announces; `etcd` if it lacks the header. */
 export function announcedKinds(headers: IncomingHttpHeaders): ReadonlySet<string> | 'etcd' {
   const announced = headerOf(headers, 'x-quorate-entries');
-  if (announced === undefined && headerOf(headers, 'user-agent')?.startsWith('Go-http-client/')) return 'etcd';
-  return new Set((announced ?? '').split(',').filter((kind) => kind.length > 0));
+  return announced === undefined ? 'etcd' : new Set(announced.split(',').filter((kind) => kind.length > 0));
 }
 
 /** If a sender runs an etcd that applies writes which we refuse: its version, and the first that does not. */

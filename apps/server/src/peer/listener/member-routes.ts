@@ -40,7 +40,6 @@ function hashDocument(answer: HashKVResponse & HashProvenance): string {
     ...(answer.hashRevision ? { hash_revision: answer.hashRevision } : {}),
     // Not in etcd, which ignores them.
     ...(answer.isCopy ? { is_copy: true } : {}),
-    ...(answer.sourceId ? { source_id: hexId(answer.sourceId) } : {}),
     ...(answer.isOutvoted ? { is_outvoted: true } : {}),
   });
 }

@@ -14,8 +14,6 @@ import type { RenewalOutcome } from '../framing/renewal-batch.ts';
 export interface HashProvenance {
   /** The member's database came from another one, and no independent member has confirmed it. */
   readonly isCopy?: boolean;
-  /** That other member, if it is known. */
-  readonly sourceId?: bigint | undefined;
   /** The member knows that a majority has other keys. */
   readonly isOutvoted?: boolean;
 }

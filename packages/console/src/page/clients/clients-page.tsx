@@ -128,7 +128,7 @@ function Activity({ members, failures }: Sample) {
           <li key={name}>
             <strong>{text(name)}</strong>{' '}
             {unknownMethod.includes(codeOf(error)) ? (
-              'does not track its clients: it runs etcd or an earlier Quorate.'
+              'does not track its clients: it runs etcd.'
             ) : (
               <span class="badge critical">{text(error.message)}</span>
             )}

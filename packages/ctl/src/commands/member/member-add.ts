@@ -77,7 +77,7 @@ async function addToPromote(cluster: Cluster, peerUrls: string[]): Promise<Membe
     if (!isUnimplemented(error)) throw error;
     throw new CtlError(
       exitCode.error,
-      'nothing was added: this endpoint runs etcd or an earlier release, which has no --promote',
+      'nothing was added: this endpoint runs etcd, which has no --promote',
       'Choose another member with --endpoints, or leave out --promote and run "member promote" later.',
     );
   });

@@ -86,7 +86,7 @@ async function replace(
   }
 }
 
-/** With etcd's calls, for etcd and earlier releases. The learner does not promote itself. */
+/** For etcd, with its calls. The learner does not promote itself. */
 async function replaceInSteps(
   context: CommandContext,
   cluster: Cluster,

@@ -62,8 +62,7 @@ export class ScratchFolder {
     const path = this.reportPath;
     if (!existsSync(path)) return emptyReport(clusterId);
     try {
-      // Reports of 0.3 lack the time.
-      const report = { watchedMs: 0, ...JSON.parse(readFileSync(path, 'utf8')) } as Report;
+      const report = JSON.parse(readFileSync(path, 'utf8')) as Report;
       const isWhole = Object.entries(emptyReport('')).every(
         ([name, value]) => typeof report[name as keyof Report] === typeof value,
       );

@@ -61,18 +61,10 @@ async function takeSample(
   signal: AbortSignal,
 ): Promise<Sample> {
   const ask = (endpoint: string) =>
-    cluster
-      .read(Status, request, { endpoint, signal })
-      .then((response) => {
-        // Earlier releases ignore the time.
-        if (request.agoMs && response.endMs === 0)
-          throw new CtlError(exitCode.badFeature, `${endpoint} does not remember its clients`);
-        return response;
-      })
-      .catch((error: unknown) => {
-        if (!(error instanceof CtlError)) throw error;
-        return { endpoint, error: explained(error, endpoint) };
-      });
+    cluster.read(Status, request, { endpoint, signal }).catch((error: unknown) => {
+      if (!(error instanceof CtlError)) throw error;
+      return { endpoint, error: explained(error, endpoint) };
+    });
   const results = await Promise.all(endpoints.map(ask));
   // A member may have several endpoints.
   const members = new Map<bigint | undefined, ActivityStatusResponse>();
@@ -83,7 +75,7 @@ async function takeSample(
 
 function explained(error: CtlError, endpoint: string): CtlError {
   if (!isUnimplemented(error)) return error;
-  const hint = 'It is etcd, an earlier Quorate, or a proxy with a namespace. Name a current member in --endpoints.';
+  const hint = 'It is etcd, or a proxy with a namespace. Name a Quorate member in --endpoints.';
   return new CtlError(exitCode.badFeature, `${endpoint} does not track its clients`, hint);
 }
 

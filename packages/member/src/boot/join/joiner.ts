@@ -59,9 +59,9 @@ export interface InitialCluster {
 export interface ClusterView extends Pick<MemberBootstrap, 'clusterId' | 'members' | 'fingerprint'> {
   /** What it shows of its origin, for `decodeOrigin`. etcd and Quorate 0.4 show none. */
   readonly origin?: string | undefined;
-  /** Checksums of its users and leases. etcd and earlier releases have none. */
+  /** Checksums of its users and leases. etcd has none. */
   readonly digests?: string | undefined;
-  /** How far it has seen the members' logs. etcd and earlier releases do not tell. */
+  /** How far it has seen the members' logs. etcd and Quorate 0.4 do not tell. */
   readonly positions?: string | undefined;
 }
 

@@ -34,6 +34,7 @@ function leader(confirm: (lessor: FakeLessor) => Promise<void> = async () => {})
     remote: {
       serverVersion: async () => '3.7.1',
       renewLease: async () => undefined,
+      renewLeases: async () => [],
       leaseTimeToLive: async () => undefined,
       promote: async () => [],
     },
@@ -43,8 +44,7 @@ function leader(confirm: (lessor: FakeLessor) => Promise<void> = async () => {})
     authRevision: () => 0,
     electionMs: 1000,
     leaderUrls: () => [],
-    leaderKind: () => 'batching',
-    followers: () => 2,
+    takesBatches: () => true,
     confirmLeadership: ask,
     barrier: ask,
     revoke: async (id) => revoked.push(id),
@@ -169,13 +169,12 @@ it.for([
 });
 
 it.for([
-  ['batching', 0, 64],
-  ['earlier', 0, 4],
-  ['etcd', 1001, 2],
-] as const)('a %s leader is asked about a lease with %i keys on %i connections', async ([kind, size, count]) => {
+  [0, 64],
+  [1001, 2],
+] as const)('a leader is asked about a lease with %i keys on %i connections', async ([size, count]) => {
   const clock = new VirtualClock();
   const leaseTimeToLive = vi.fn(() => new Promise(() => {}));
-  const leader = { leaderUrls: () => ['url'], leaderKind: () => kind, followers: () => 4 };
+  const leader = { leaderUrls: () => ['url'] };
   const own = { clock, leadership: {}, lessor: { keyCount: () => size }, revision: () => 1, asker: () => {} };
   const options = { ...own, ...leader, remote: { leaseTimeToLive }, requestTimeoutMs: 7000 };
   const requests = new LeaseRequests(options as unknown as LeaseRequestsOptions);
@@ -192,7 +191,7 @@ it('a forwarded request that fails after this member was elected ends with a tim
     leadership.isLeader = true;
     throw new Error('no response from the former leader');
   };
-  const leader = { leaderUrls: () => ['url'], leaderKind: () => 'etcd' };
+  const leader = { leaderUrls: () => ['url'], takesBatches: () => false };
   const options = { clock, leadership, remote: { renewLease }, ...leader, requestTimeoutMs: 5 };
   const requests = new LeaseRequests(options as unknown as LeaseRequestsOptions);
   await expect(requests.renew(1n)).rejects.toMatchObject({ code: 'timeout' });

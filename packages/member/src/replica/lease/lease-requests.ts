@@ -5,7 +5,7 @@ import { MemberError, type MemberErrorCode } from '../../state/member-error.ts';
 import type { Leadership } from '../leadership/leadership.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { Asker, LeaseTimeToLive, RenewalOutcome } from '../peers/peer-transport.ts';
-import { type LeaderKind, RenewalForwarder } from './renewal-forwarder.ts';
+import { RenewalForwarder } from './renewal-forwarder.ts';
 
 /** Pause between two attempts to reach a leader that does not answer, as in etcd. */
 const retryMs = 50;
@@ -36,9 +36,8 @@ export interface LeaseRequestsOptions extends Pick<MemberOptions, 'clock' | 'rem
   readonly revision: () => number;
   /** The peer URLs of the leader; empty when there is none. */
   readonly leaderUrls: () => readonly string[];
-  readonly leaderKind: () => LeaderKind;
-  /** How many members share the leader. */
-  readonly followers: () => number;
+  /** Whether the leader is known to take many renewals in a request. */
+  readonly takesBatches: () => boolean;
   /**
    * Resolves when a quorum has confirmed the leader. Does not wait for entries to be applied, because leases would
    * expire in the meantime.
@@ -176,7 +175,7 @@ export class LeaseRequests {
   }
 
   async #askLeader(id: bigint, withKeys: boolean, deadlineMs: number): Promise<LeaseAnswer> {
-    const { clock, remote, lessor, leaderUrls, leaderKind, followers, requestTimeoutMs } = this.#options;
+    const { clock, remote, lessor, leaderUrls, requestTimeoutMs } = this.#options;
     const { asker, authRevision, barrier } = this.#options;
     const ask = async () => {
       if (clock.monotonicMs() > deadlineMs) throw new MemberError('timeout');
@@ -186,9 +185,7 @@ export class LeaseRequests {
       return { revision, lease: await remote.leaseTimeToLive(leaderUrls, id, withKeys, timeoutMs, asker()) };
     };
     const isLong = withKeys && (lessor.keyCount(id) ?? 0) > shortListKeysMax;
-    // An earlier release has connections for a quarter as many, from all its followers together.
-    const size = leaderKind() === 'earlier' ? 4 * followers() : 1;
-    const answer = await (isLong ? this.#longLists.run(ask) : this.#questions.run(ask, size));
+    const answer = await (isLong ? this.#longLists : this.#questions).run(ask);
     if (withKeys && authRevision() !== 0 && authRevision() !== answer.lease?.authRevision) await barrier();
     return answer;
   }

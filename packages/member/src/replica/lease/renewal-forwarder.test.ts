@@ -1,10 +1,10 @@
 import { VirtualClock } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import type { RenewalOutcome } from '../peers/peer-transport.ts';
-import { type LeaderKind, RenewalForwarder } from './renewal-forwarder.ts';
+import { RenewalForwarder } from './renewal-forwarder.ts';
 
 /** A follower whose requests wait until the test responds to them. */
-function follower(kind: LeaderKind) {
+function follower(kind: 'batching' | 'etcd') {
   const clock = new VirtualClock();
   const requests: ({ readonly ids: readonly bigint[] } & PromiseWithResolvers<RenewalOutcome[]>)[] = [];
   const send = (ids: readonly bigint[]) => {
@@ -16,8 +16,7 @@ function follower(kind: LeaderKind) {
     clock,
     remote: { renewLeases: (_, ids) => send(ids), renewLease: async (_, id) => Number((await send([id]))[0]) },
     leaderUrls: () => ['url'],
-    leaderKind: () => kind,
-    followers: () => 4,
+    takesBatches: () => kind === 'batching',
     attemptMs: 2000,
   });
   const renew = (id: number, deadlineMs = 7000) => forwarder.renew(BigInt(id), deadlineMs).catch(({ code }) => code);
@@ -54,18 +53,6 @@ it('a renewal whose callers have all given up is not sent', async () => {
   requests[0]?.resolve([1]);
   expect(await stale).toBe('timeout');
   expect(requests.slice(192).map(({ ids }) => ids)).toEqual([[201n]]);
-});
-
-it.for([
-  ['unreachable', 12],
-  ['status', 80],
-] as const)('after requests to an earlier release fail with %s, %i are in flight', async ([code, count]) => {
-  const { clock, requests, renewMany } = follower('earlier');
-  renewMany(1000);
-  expect(requests).toHaveLength(80);
-  for (const { reject } of requests.splice(0)) reject({ code });
-  await clock.runTurns();
-  expect(requests).toHaveLength(count);
 });
 
 it('no renewal waits for a former leader, or takes its late response', async () => {

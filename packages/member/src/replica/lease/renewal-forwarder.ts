@@ -9,19 +9,12 @@ const renewalBatches = knob('renewalBatches', 8, 1);
 /** Leases in a batch: half of what a leader reads, and a few milliseconds of its time. */
 const leasesPerBatch = knob('leasesPerBatch', 4096, 2);
 
-/** What each response adds to a window that has shrunk. It is whole again after about 16 round trips. */
-const windowGrowth = 1 / 8;
-
-/** How the leader takes renewals: many in a request, or one. `earlier` is a release of Quorate without batches. */
-export type LeaderKind = 'batching' | 'etcd' | 'earlier';
-
 export interface RenewalForwarderOptions {
   readonly clock: Clock;
   readonly remote: Pick<RemoteMembers, 'renewLease' | 'renewLeases'>;
   readonly leaderUrls: () => readonly string[];
-  readonly leaderKind: () => LeaderKind;
-  /** How many members share the leader. */
-  readonly followers: () => number;
+  /** Whether the leader is known to run Quorate. etcd takes one renewal in each request. */
+  readonly takesBatches: () => boolean;
   /** Time limit for one request to the leader, in milliseconds. */
   readonly attemptMs: number;
 }
@@ -44,8 +37,6 @@ export class RenewalForwarder {
   /** These join the queue when the leader has responded about their lease. */
   readonly #held = new Map<bigint, Renewal>();
   #requests = 0;
-  /** The requests that an earlier release is trusted with. It closes connections if its followers open too many. */
-  #window = limits.renewalsAtEarlier.max;
 
   constructor(options: RenewalForwarderOptions) {
     this.#options = options;
@@ -71,12 +62,12 @@ export class RenewalForwarder {
   }
 
   #sendWaiting(): void {
-    const kind = this.#options.leaderKind();
-    const requestsMax = { batching: renewalBatches.max, etcd: limits.renewalsAtEtcd.max, earlier: this.#window }[kind];
-    while (this.#requests + 1 <= requestsMax) {
-      const ids = this.#take(kind === 'batching' ? leasesPerBatch.max : 1);
+    const isBatch = this.#options.takesBatches();
+    const requestsMax = isBatch ? renewalBatches.max : limits.renewalsAtEtcd.max;
+    while (this.#requests < requestsMax) {
+      const ids = this.#take(isBatch ? leasesPerBatch.max : 1);
       if (ids.length === 0) return;
-      void this.#send(ids, kind);
+      void this.#send(ids, isBatch);
     }
   }
 
@@ -95,16 +86,11 @@ export class RenewalForwarder {
     return ids;
   }
 
-  async #send(ids: readonly bigint[], kind: LeaderKind): Promise<void> {
+  async #send(ids: readonly bigint[], isBatch: boolean): Promise<void> {
     if (ids.length > 1) mark('renewals share a request');
     this.#requests++;
-    let isCutOff = false;
-    const outcomes = await this.#ask(ids, kind).catch((error: { code?: string }) => {
-      isCutOff = error.code === 'unreachable';
-      return undefined;
-    });
+    const outcomes = await this.#ask(ids, isBatch).catch(() => undefined);
     this.#requests--;
-    if (kind === 'earlier') this.#adaptWindow(isCutOff);
     let undecided: MemberError | undefined;
     for (const [at, id] of ids.entries()) {
       const [renewal, next] = [this.#sent.get(id), this.#held.get(id)];
@@ -120,16 +106,9 @@ export class RenewalForwarder {
     this.#sendWaiting();
   }
 
-  async #ask(ids: readonly bigint[], kind: LeaderKind): Promise<readonly RenewalOutcome[]> {
+  async #ask(ids: readonly bigint[], isBatch: boolean): Promise<readonly RenewalOutcome[]> {
     const { remote, leaderUrls, attemptMs } = this.#options;
-    if (kind === 'batching' && remote.renewLeases) return remote.renewLeases(leaderUrls(), ids, attemptMs);
+    if (isBatch) return remote.renewLeases(leaderUrls(), ids, attemptMs);
     return Promise.all(ids.map(async (id) => (await remote.renewLease(leaderUrls, id, attemptMs)) ?? 'not-found'));
-  }
-
-  /** A lost connection takes one request off, down to this member's share. A refusal does not. */
-  #adaptWindow(isCutOff: boolean): void {
-    const share = Math.ceil(limits.renewals.max / this.#options.followers());
-    const window = this.#window + (isCutOff ? -1 : windowGrowth);
-    this.#window = Math.min(limits.renewalsAtEarlier.max, Math.max(share, window));
   }
 }

@@ -57,7 +57,7 @@ export class Agreement {
   get provenance(): Provenance & { readonly isCopy: boolean } {
     const { copy } = this.#notes;
     const { isOutvoted } = this.#state.damage;
-    return { isCopy: copy !== undefined, sourceId: parseHexId(copy?.from ?? ''), isOutvoted };
+    return { isCopy: copy !== undefined, isOutvoted };
   }
 
   /** Checksums of the users and leases, for the other members: `users=…&leases=…&index=…`, and any `&disputed=ID`. */

@@ -23,12 +23,11 @@ export interface PeerTransport {
   activeSinceMs(id: bigint): number | undefined;
   /**
    * The kinds of entries that a member has announced to be able to apply, besides those that every member can; `etcd`
-   * for a member that runs etcd, undefined for one that has not connected yet. A transport between members of one
-   * version can do without this method.
+   * for a member that runs etcd, undefined for one that has not connected yet.
    */
-  entryKindsOf?(id: bigint): ReadonlySet<string> | 'etcd' | undefined;
+  entryKindsOf(id: bigint): ReadonlySet<string> | 'etcd' | undefined;
   /** Where messages to this id go. It knows that also of a sender that is no member here yet. */
-  urlsOf?(id: bigint): readonly string[] | undefined;
+  urlsOf(id: bigint): readonly string[] | undefined;
   /** Closes all connections. */
   stop(): Promise<void>;
 }
@@ -73,8 +72,8 @@ export interface RemoteMembers {
   serverVersion(urls: readonly string[]): Promise<string>;
   /** Asks the leader to renew a lease. Resolves with its TTL in seconds, or undefined if the lease does not exist. */
   renewLease(leaderUrls: () => readonly string[], id: bigint, timeoutMs?: number): Promise<number | undefined>;
-  /** Renews many leases in one request, at a leader that has announced it can. The outcomes are in the same order. */
-  renewLeases?(urls: readonly string[], ids: readonly bigint[], timeoutMs: number): Promise<readonly RenewalOutcome[]>;
+  /** Renews many leases in one request, at a leader that runs Quorate. The outcomes are in the same order. */
+  renewLeases(urls: readonly string[], ids: readonly bigint[], timeoutMs: number): Promise<readonly RenewalOutcome[]>;
   /** Asks the leader about a lease; undefined if the lease does not exist. */
   leaseTimeToLive(
     leaderUrls: () => readonly string[],

@@ -68,7 +68,6 @@ it('says why a transfer failed, although a purge has removed its file first', as
 
 it.each([
   ['checks', undefined, 2],
-  ['is older', new Set<string>(), 1],
   ['is etcd', 'etcd', 1],
 ] as const)('a leader finds its damage when it sends its database to a member that %s', async (_, kinds, attempts) => {
   const { cluster, laggard } = await withLaggard();

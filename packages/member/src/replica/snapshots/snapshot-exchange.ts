@@ -17,7 +17,7 @@ import { FatalMemberError } from '../../state/member-error.ts';
 import { type CheckedDatabase, checkDatabase, type MemberState } from '../../state/member-state.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { PeerTransport } from '../peers/peer-transport.ts';
-import { checksSnapshots } from '../version/entry-support.ts';
+import { runsQuorate } from '../version/entry-support.ts';
 import type { LaggingMembers } from './lagging-members.ts';
 
 export interface SnapshotExchangeOptions
@@ -69,15 +69,15 @@ export class SnapshotExchange {
 
   /**
    * Sends the current database instead of the older snapshot that raft chose. Its pages are checked on the way, unless
-   * the receiver does that. After a failure they always are, so that this member finds its own damage.
+   * the receiver runs Quorate, which does that. After a failure they always are, so that this member finds its own
+   * damage.
    */
   async send(message: RaftMessage): Promise<void> {
     const { state, transport, logger, lagging } = this.#options;
     // Raft continues after the snapshot it chose until it learns that the member has more.
     lagging.sending(message.to, message.snapshot?.metadata.index ?? 0, state.consistentIndex.index);
     try {
-      const kinds = transport.entryKindsOf?.(message.to);
-      const skipsCheck = kinds !== 'etcd' && kinds?.has(checksSnapshots) === true && !this.#unconfirmed.has(message.to);
+      const skipsCheck = runsQuorate(transport, message.to) && !this.#unconfirmed.has(message.to);
       this.#unconfirmed.add(message.to);
       // A member discards a database that ends early, and so does etcd.
       const { database: copy, index, term, confState, known } = await state.copy({ checksWhileRead: true, skipsCheck });
@@ -140,7 +140,7 @@ export class SnapshotExchange {
   async #check(path: string, from: bigint): Promise<CheckedDatabase> {
     const { disk, logger } = this.#options;
     try {
-      return { ...(await checkDatabase(disk, path)), from };
+      return await checkDatabase(disk, path);
     } catch (error) {
       // The error's advice is for damage to this member's own files.
       const problem = problemIn(error);
@@ -188,7 +188,7 @@ export class SnapshotExchange {
     const checked = this.#taken.get(index);
     const putInPlace = async () => {
       await keepIfDisputed(this.#options, layout, recovery);
-      await recovery.noteCopy(checked?.from, checked?.keys.revision);
+      await recovery.noteCopy(checked?.keys.revision);
       await disk.rename(received, layout.databasePath);
       await disk.syncDirectory(layout.snapDirectory);
       logger.info('applySnapshot: opened snapshot backend', { 'snapshot-index': index });

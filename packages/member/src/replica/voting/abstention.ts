@@ -53,7 +53,7 @@ export class Abstention {
     this.#options = options;
     const membersOf = async (id: bigint) => {
       const listed = booted.state.membership.get(id) ?? booted.bootstrap.members.find((each) => each.id === id);
-      return (await options.membersOf?.(transport.urlsOf?.(id) ?? listed?.peerUrls ?? [])) ?? [];
+      return (await options.membersOf?.(transport.urlsOf(id) ?? listed?.peerUrls ?? [])) ?? [];
     };
     this.#views = new PeerViews({ clock, logger, membersOf, onResponse: () => this.#release() });
     options.positions.onResponse = () => this.#release();

@@ -7,7 +7,7 @@ import type { Lifecycle } from '../lifecycle.ts';
 import type { RaftLoop } from '../loop/raft-loop.ts';
 import type { MemberOptions } from '../member-options.ts';
 import type { PeerTransport } from '../peers/peer-transport.ts';
-import { showsPositions } from '../version/entry-support.ts';
+import { announces } from '../version/entry-support.ts';
 import type { LogGuard } from './log-guard.ts';
 import { SeenPositions } from './seen-positions.ts';
 import { endOf, isBehind } from './voting-rule.ts';
@@ -152,7 +152,7 @@ export class PositionExchange {
     const { positionsOf, transport, booted, node } = this.#options;
     let text: string | undefined;
     try {
-      text = await positionsOf?.(transport.urlsOf?.(id) ?? booted.state.membership.get(id)?.peerUrls ?? [], timeoutMs);
+      text = await positionsOf?.(transport.urlsOf(id) ?? booted.state.membership.get(id)?.peerUrls ?? [], timeoutMs);
     } catch {
       this.#failed.add(id);
       return;
@@ -186,7 +186,6 @@ export class PositionExchange {
   /** One that has not announced itself yet may. */
   #canTell(id: bigint): boolean {
     const { transport, node } = this.#options;
-    const kinds = transport.entryKindsOf?.(id);
-    return id !== node.id && kinds !== 'etcd' && kinds?.has(showsPositions) !== false;
+    return id !== node.id && announces(transport, id, 'showsPositions') !== false;
   }
 }

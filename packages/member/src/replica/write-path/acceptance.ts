@@ -35,7 +35,7 @@ export interface AcceptanceOptions {
   readonly permissions: Pick<Permissions, 'admit'>;
   /** Resolves when everything committed at the time of the call has been applied here. */
   readonly barrier: () => Promise<void>;
-  readonly support: Pick<EntrySupport, 'admit' | 'mayIncludeEtcd'>;
+  readonly support: Pick<EntrySupport, 'mayIncludeEtcd'>;
   readonly state: {
     readonly store: Pick<Store, 'checkWrite'>;
     readonly alarms: Pick<AlarmRegistry, 'isAnyActive' | 'requireAllowed'>;
@@ -57,14 +57,14 @@ export class Acceptance {
   }
 
   /**
-   * Whether the caller may do this, and all members can apply it. Returns undefined if so. Otherwise the promise
+   * Whether the caller may do this, and no alarm forbids it. Returns undefined if so. Otherwise the promise
    * rejects, unless this member only has to catch up with the cluster.
    */
   permit<K extends RequestKind>(kind: K, request: LoggedRequests[K], caller: Caller): Promise<unknown> | undefined {
-    const { permissions, barrier, support } = this.#options;
+    const { permissions, barrier } = this.#options;
     const permitted = permissions.admit(kind, request, caller, barrier);
-    const supported = support.admit(kind) ?? this.#admitUnderAlarms(kind, request);
-    return permitted || supported ? Promise.all([permitted, supported]) : undefined;
+    const allowed = this.#admitUnderAlarms(kind, request);
+    return permitted || allowed ? Promise.all([permitted, allowed]) : undefined;
   }
 
   /** etcd 3.5 heeds only the alarm that changed last, so beside etcd a request that any alarm forbids is not logged. */

@@ -35,7 +35,7 @@ export type ForwardedProposalsOptions = Pick<MemberOptions, 'clock' | 'electionM
 /**
  * Proposals that other members have forwarded. Each reaches raft at most once. They wait while raft refuses them, as it
  * does during a transfer of leadership: if the transfer fails, no new term tells their senders to propose them again.
- * If it succeeds, raft drops those that carry a term, and forwards those of etcd and of earlier releases.
+ * If it succeeds, raft drops those that carry a term, and forwards those of etcd.
  */
 export class ForwardedProposals {
   readonly #options: ForwardedProposalsOptions;

@@ -27,7 +27,7 @@ function pathWith(options: Partial<WritePathOptions>): WritePath {
     requestBytesMax: 1000,
     pending: new PendingWrites({ clock, ids, timeoutMs: 1000, bytesMax: 2 ** 27, timeouts, onAnswered: () => {} }),
     permissions: { admit: () => undefined },
-    support: { admit: () => undefined, mayIncludeEtcd: false },
+    support: { mayIncludeEtcd: false },
     quota: { admits: () => true },
     unappliedEntries: () => 0,
     onQueued: () => {},

@@ -27,7 +27,7 @@ export class Membership {
 
   /**
    * `learnersMax` is this member's `--max-learners`. It counts only for additions that carry no limit of their own:
-   * those from etcd and from earlier releases, whose members each apply their own flag.
+   * those from etcd, whose members each apply their own flag, and those that earlier releases have logged.
    */
   constructor(learnersMax: number) {
     this.#learnersMax = learnersMax;

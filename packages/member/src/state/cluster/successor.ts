@@ -7,7 +7,7 @@ const promotionMark = 0x70726f6dn;
 
 /**
  * Marks an id as that of a learner that promotes itself. The id carries this because it is the only part of a member
- * that etcd and earlier releases keep without knowing what it means.
+ * that etcd keeps without knowing what it means.
  */
 export function markedForPromotion(id: bigint): bigint {
   const half = id >> 32n;

@@ -127,7 +127,7 @@ it("a leader's snapshot is a copy too, until all voters have the same keys", asy
   await other.stop();
   startChecks(cluster, late);
   await cluster.clock.advance(5000);
-  expect(late.member.databaseNotes.copy?.from).toBe(cluster.leader.id.toString(16));
+  expect(late.member.databaseNotes.copy).toBeDefined();
   await other.start();
   await cluster.clock.runUntil(
     () => !Buffer.from(late.disk.contents('/data/member/recovery') ?? []).includes('"copy"'),

@@ -122,7 +122,7 @@ export class RangeCheck {
     const to = Math.min(wanted.to, revision);
     const range = await store.hashRange({ from: Math.min(wanted.from, to), to, floor }, costBytesMax);
     const ask = async (peer: ClusterMember) => {
-      if (!canAnswer(peer.id)) throw new Error('it is not reachable, or runs etcd or an earlier release');
+      if (!canAnswer(peer.id)) throw new Error('it is not reachable, or runs etcd');
       return hashOf(peer.peerUrls, { ...range, index, revision });
     };
     if (store.backend !== this.backend) throw new Error('the database was replaced during the comparison');

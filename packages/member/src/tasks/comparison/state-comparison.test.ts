@@ -188,7 +188,7 @@ it.each([false, true])('a copy with confirmed keys stays a copy only if it has w
   const { databaseNotes } = asker.member;
   reachable.add(cluster.leader.id);
   for (const { member } of differs ? [asker, other] : []) changes.users?.(member.state);
-  await cluster.finish(databaseNotes.noteCopy(other.id));
+  await cluster.finish(databaseNotes.noteCopy());
   const { comparison, round } = compare(asker);
   await cluster.finish(comparison.confirm('keys', databaseNotes.copy));
   await round();
