@@ -34,10 +34,22 @@ jobs:
         with:
           micromamba-binary-path: ${{ runner.temp }}/programs/micromamba
       - run: sudo env "PATH=$PATH" .ci/install all
+      # Parts keep their results, red ones too, so that a second attempt repeats only what has changed.
+      - if: matrix.command == 'qualify'
+        uses: actions/cache/restore@v4
+        with:
+          path: build/qualify/kept/*.json
+          key: qualify-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: qualify-
       # Tests make network and mount namespaces.
       - run: sudo env "PATH=$PATH" CI=true npm run ${{ matrix.command }}
       - if: always() && matrix.command == 'qualify'
         run: cat build/qualify/table.md >> "$GITHUB_STEP_SUMMARY"
+      - if: always() && matrix.command == 'qualify'
+        uses: actions/cache/save@v4
+        with:
+          path: build/qualify/kept/*.json
+          key: qualify-${{ github.run_id }}-${{ github.run_attempt }}
       - if: always()
         uses: actions/upload-artifact@v4
         with:

@@ -1,5 +1,8 @@
-/** A part of the verdict. */
-export interface Part {
+import { globSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** A command, and how it is run. */
+export interface Job {
   /** Letters, digits and hyphens. */
   readonly name: string;
   /** How long it is planned to take on two cores, beside the other lanes of its stage. */
@@ -13,72 +16,129 @@ export interface Part {
   readonly yields?: true;
 }
 
+/** The tasks `qualify:SCOPE` in `turbo.json` name their files. Only `repository` has test files and documents. */
+export const scopes = ['repository', 'programs', 'simulator'] as const;
+
+/** A part of the verdict. Its result is kept until this entry or one of its files changes. */
+export interface Part extends Job {
+  readonly scope: (typeof scopes)[number];
+  /** The test files and documents that it reads. Documents that these test files name need no mention. */
+  readonly reads?: readonly string[];
+}
+
 /** Lanes that run at the same time. The parts of a lane run one after the other. */
 export type Stage = readonly (readonly Part[])[];
 
-const tests = (...words: string[]) => `npm run --silent test:all -- ${words.join(' ')}`;
-const files = (names: readonly string[]) => names.map((name) => `${name}.long`);
-const without = (name: string) => `'--exclude=**/${name}.long.test.ts'`;
-const many = (command: string) => `QUORATE_CASES=many ${command}`;
-const simulate = (words: string) => `npm run --silent simulate -- ${words} --jobs 2`;
-const scenarios = (words: string) => `npm run --silent scenarios -- ${words}`;
+type Work = Omit<Part, 'name' | 'minutes'>;
 
-const browser = ['', '-any-etcd', '-cluster', '-editor', '-login', '-many-keys', '-million-keys', '-seen', '-secured'];
-const costliest = ['memory', 'watch-memory', 'site', ...browser.map((name) => `console${name}`)];
-const artifacts = ['release', 'acceptance', 'git-install', 'publish', 'drop-in-image', 'deploy', 'examples'];
-const slowFaults = ['failpoints', 'src/damage', 'bad-input', 'replacement', 'backup-s3'];
-const slowStories = ['upgrade', 'held-version', 'histories', 'e2e/keys', 'interop-cluster'];
+const longTests = globSync(['{packages,apps,tools}/*/src/**/*.long.test.ts', 'examples/*.long.test.ts'], {
+  cwd: join(import.meta.dirname, '../..'),
+}).sort();
+
+/** The long tests with these names. A name that no file has stays, so that `test:all` reports it as left out. */
+function named(...names: string[]): string[] {
+  return names.flatMap((name) => {
+    const found = longTests.filter((path) => path.endsWith(`/${name}.long.test.ts`));
+    return found.length > 0 ? found : [`${name}.long.test.ts`];
+  });
+}
+
+const except = (paths: readonly string[], others: readonly string[]) => paths.filter((path) => !others.includes(path));
+
+const part = (name: string, minutes: number, work: Work, more?: Partial<Work>): Part => ({
+  name,
+  minutes,
+  ...work,
+  ...more,
+});
+const shell = (command: string): Work => ({ command, scope: 'programs' });
+const npm = (script: string, words: string) => shell(`npm run --silent ${script} -- ${words}`);
+const tests = (paths: readonly string[], ...flags: string[]): Work => ({
+  ...npm('test:all', [...paths.map((path) => path.replace('.test.ts', '')), ...flags].join(' ')),
+  reads: paths,
+});
+const setting = (variable: string, work: Work): Work => ({ ...work, command: `${variable} ${work.command}` });
+const many = (work: Work) => setting('QUORATE_CASES=many', work);
+const scenarios = (words: string): Work => ({
+  ...npm('scenarios', `--only quorate ${words}`),
+  reads: ['docs/reference.md'],
+});
+
+const repository = { scope: 'repository' } as const;
+const simulator = { scope: 'simulator' } as const;
+const yields = { yields: true } as const;
+const simulate = (words: string): Work => ({ ...npm('simulate', `${words} --jobs 2`), ...simulator, ...yields });
+
+const pages = ['', '-any-etcd', '-cluster', '-editor', '-login', '-many-keys', '-million-keys', '-seen', '-secured'];
+const browser = named(...pages.map((name) => `console${name}`));
+const memory = named('memory', 'watch-memory');
+const artifacts = named('release', 'acceptance', 'git-install', 'publish', 'drop-in-image', 'deploy', 'examples');
+const slowFaults = named('failpoints', 'damage', 'bad-input', 'replacement', 'backup-s3');
+const slowStories = named('upgrade', 'held-version', 'histories', 'e2e/keys', 'interop-cluster');
 const periphery = [
-  ...['e2e/usage', 'src/metrics', 'every-field', 'compare-proxy'],
-  ...['open-files', 'tracing', 'src/top', 'coming-from-etcd3'],
+  ...named('e2e/usage', 'metrics', 'every-field', 'compare-proxy'),
+  ...named('open-files', 'tracing', 'top', 'coming-from-etcd3'),
 ];
-const elsewhere = [...costliest, ...artifacts, ...slowFaults, ...slowStories, ...periphery, 'mutants'];
+
+/** The long tests that have no part of their own below. Only `npm run search` runs `mutants`. */
+const common = except(longTests, [
+  ...[browser, memory, artifacts, slowFaults, slowStories, periphery].flat(),
+  ...named('site', 'earlier-programs', 'shadow', 'mutants'),
+]);
 
 /** What `.ci/run` begins with. */
-export const short: Stage = [[{ name: 'short', minutes: 5, command: 'npm test' }]];
+export const short: Stage = [[part('short', 5, shell('npm test'), repository)]];
 
-const long = (minutes: number, ...later: string[]): Stage => [
-  [{ name: 'long', minutes, command: tests('long.test', ...[...elsewhere, ...later].map(without)) }],
+const matching = (pattern: RegExp) => common.filter((path) => pattern.test(path));
+const longOfPrograms = [
+  part('ctl', 3, tests(matching(/^apps\/ctl\//))),
+  part('documents', 3, tests(matching(/^tools\/documents\//)), repository),
+  part('e2e-a-l', 5, tests(matching(/^tools\/e2e\/src\/[a-l]/))),
+  part('e2e-m-z', 5, tests(matching(/^tools\/e2e\/src\/[m-z]/))),
+  part('simulations', 2, tests(matching(/^tools\/simulator\//)), simulator),
 ];
+const taken = longOfPrograms.flatMap(({ reads = [] }) => reads);
+const long: Stage = [[...longOfPrograms, part('libraries', 4, tests(except(common, taken)))]];
 
 const users = (...more: Part[]): Stage => [
-  [{ name: 'kubernetes', minutes: 5, command: 'tools/e2e/kubernetes.sh' }],
-  [{ name: 'patroni', minutes: 4, command: 'tools/e2e/patroni.sh' }],
+  [part('kubernetes', 5, shell('tools/e2e/kubernetes.sh'))],
+  [part('patroni', 4, shell('tools/e2e/patroni.sh'))],
   [
-    { name: 'simulator', minutes: 3, command: tests('simulate.property --testTimeout=900000'), yields: true },
-    { name: 'packages', minutes: 1, command: 'node scripts/check-packages.mjs', yields: true },
+    part('simulator', 3, npm('test:all', 'simulate.property --testTimeout=900000'), {
+      ...simulator,
+      ...yields,
+      reads: ['tools/simulator/src/run/simulate.property.test.ts'],
+    }),
+    part('packages', 1, shell('node scripts/check-packages.mjs'), { ...repository, ...yields }),
     ...more,
   ],
 ];
 
-const firstSeeds: Part = {
-  name: 'first-seeds',
-  minutes: 1,
-  command: simulate('--seed 700000 --seeds 6'),
-  yields: true,
-};
-
 /** Only the verdict has time for these, because CI also has to install programs and compile etcd. */
 const beyondCi = [
-  ...['documents', 'backup-story', 'console-backups', 'writers', 'terminal', 'log-lines', 'profiles'],
-  ...['compare-plain', 'compare-etcdutl', 'compare-flag-positions', 'chain/real-etcd', 'mixed', 'shadow'],
-  ...['applications', 'backup-days', 'proxy-workload', 'torture', 'network-faults', 'proxies', 'unix-sockets'],
-  ...['member-names', 'earlier-programs'],
+  ...named('documents', 'backup-story', 'console-backups', 'writers', 'terminal', 'log-lines', 'profiles'),
+  ...named('compare-plain', 'compare-etcdutl', 'compare-flag-positions', 'chain/real-etcd', 'mixed', 'member-names'),
+  ...named('applications', 'backup-days', 'proxy-workload', 'torture', 'network-faults', 'proxies', 'unix-sockets'),
 ];
 
-/** The rest of `.ci/run`. The verdict runs the first seeds later, with all others. */
-export const ci: readonly Stage[] = [long(19, ...beyondCi), users(firstSeeds)];
+/**
+ * The rest of `.ci/run`. Its long tests are one part, because workers are idle while a part's last files run. The
+ * verdict runs the first seeds later, with all others.
+ */
+export const ci: readonly Stage[] = [
+  [[part('long', 19, tests(except(common, beyondCi)), repository)]],
+  users(part('first-seeds', 1, simulate('--seed 700000 --seeds 6'))),
+];
 
-const withRarePaths = ['agreement', 'cluster-failures', 'held-version'];
+const withRarePaths = named('agreement', 'cluster-failures', 'held-version');
 const rarePaths = "-t 'no false alarm|3.6 takes over.*configuration file|lost their power'";
-const clientTests = tests('long.test --project=@quorate/client', without('coming-from-etcd3'));
 
 /** Members that wait for a processor raise alerts, rightly. So only one small test at a time runs beside them. */
 const calm: Stage = [
-  [{ name: 'signals', minutes: 11, command: scenarios("--only quorate '^signal '") }],
+  [part('signals', 11, scenarios("'^signal '"))],
   [
-    { name: 'kubernetes-storage', minutes: 6, command: 'tools/e2e/kubernetes-storage/run.sh' },
-    { name: 'shadow', minutes: 6, command: many(tests('shadow.long')) },
+    part('kubernetes-storage', 6, shell('tools/e2e/kubernetes-storage/run.sh')),
+    part('shadow', 6, many(tests(named('shadow')))),
   ],
 ];
 
@@ -88,54 +148,45 @@ const calm: Stage = [
  */
 const shared: Stage = [
   [
-    { name: 'earlier-releases', minutes: 8, command: tests('earlier-programs.long') },
-    { name: 'costliest', minutes: 9, command: many(tests(...files(costliest))) },
-    { name: 'kubernetes-events', minutes: 2, command: 'tools/e2e/kubernetes.sh events' },
-    { name: 'kubernetes-split', minutes: 2, command: 'tools/e2e/kubernetes.sh split' },
-    { name: 'slow-stories', minutes: 10, command: tests(...files(slowStories)) },
+    part('earlier-releases', 8, tests(named('earlier-programs')), repository),
+    part('console', 6, many(tests(browser))),
+    part('memory', 2, many(tests(memory))),
+    part('site', 2, many(tests(named('site'))), repository),
+    part('kubernetes-events', 2, shell('tools/e2e/kubernetes.sh events')),
+    part('kubernetes-split', 2, shell('tools/e2e/kubernetes.sh split'), { reads: ['docs/kubernetes.md'] }),
+    part('slow-stories', 10, tests(slowStories)),
   ],
   [
-    { name: 'helm-chart', minutes: 8, command: 'tools/e2e/helm-chart.sh' },
-    { name: 'kubernetes-api', minutes: 2, command: 'tools/e2e/kubernetes-api/run.sh bin/quorate' },
-    { name: 'etcd-3-4', minutes: 1, command: `QUORATE_CLIENT_SERVERS=etcd-3.4 ${clientTests}` },
-    { name: 'power-cuts', minutes: 1, command: 'npm run --silent torture -- --power-cuts --seed 1 --rounds 10' },
-    { name: 'shadow-kubernetes', minutes: 2, command: 'tools/e2e/kubernetes.sh shadow 3.6' },
-    { name: 'rare-paths', minutes: 1, command: many(tests(...files(withRarePaths), rarePaths)) },
-    { name: 'origins', minutes: 6, command: many(tests('origins.long')) },
-    { name: 'turn-work', minutes: 2, command: many(tests('turn-work.long')) },
-    { name: 'artifacts', minutes: 11, command: tests(...files(artifacts)) },
+    part('helm-chart', 8, shell('tools/e2e/helm-chart.sh')),
+    part('kubernetes-api', 2, shell('tools/e2e/kubernetes-api/run.sh bin/quorate')),
+    part('etcd-3-4', 1, setting('QUORATE_CLIENT_SERVERS=etcd-3.4', tests(matching(/^packages\/client\//)))),
+    part('power-cuts', 1, npm('torture', '--power-cuts --seed 1 --rounds 10')),
+    part('shadow-kubernetes', 2, shell('tools/e2e/kubernetes.sh shadow 3.6')),
+    part('rare-paths', 1, many(tests(withRarePaths, rarePaths))),
+    part('origins', 6, many(tests(named('origins'))), simulator),
+    part('turn-work', 2, many(tests(named('turn-work'))), simulator),
+    part('artifacts', 11, tests(artifacts), repository),
   ],
   // These members are idle most of the time.
   [
-    { name: 'long-leases', minutes: 7, command: 'npm run --silent histories -- --seed 3,63 --linger' },
-    { name: 'go-programs', minutes: 9, command: 'npm run --silent histories -- --go 50 --seed 1 --seeds 6 --jobs 1' },
-    { name: 'scenarios-deployed', minutes: 9, command: scenarios("--only quorate --jobs 1 'flags of the chart'") },
-    { name: 'scenarios-held', minutes: 12, command: scenarios("--only quorate --jobs 1 'while 3.5 is held'") },
+    part('long-leases', 7, npm('histories', '--seed 3,63 --linger')),
+    part('go-programs', 9, npm('histories', '--go 50 --seed 1 --seeds 6 --jobs 1')),
+    part('scenarios-deployed', 9, scenarios("--jobs 1 'flags of the chart'")),
+    part('scenarios-held', 12, scenarios("--jobs 1 'while 3.5 is held'")),
   ],
 ];
 
 /** Three clusters of Kubernetes starve any servers beside them. */
 const alone: Stage = [
-  [
-    { name: 'periphery', minutes: 2, command: tests(...files(periphery)) },
-    { name: 'kubeadm', minutes: 13, command: 'tools/e2e/kubeadm.sh' },
-  ],
-  [{ name: 'fixed-seeds', minutes: 14, command: simulate('--seed fixed'), yields: true }],
+  [part('periphery', 2, tests(periphery)), part('kubeadm', 13, shell('tools/e2e/kubeadm.sh'))],
+  [part('fixed-seeds', 14, simulate('--seed fixed'))],
 ];
 
 /** These restart members all the time, and use both processors. Beside two other lanes they can time out. */
-const restarts: Stage = [[{ name: 'slow-faults', minutes: 4, command: tests(...files(slowFaults)) }]];
+const restarts: Stage = [[part('slow-faults', 4, tests(slowFaults))]];
 
 /** What `npm run qualify` runs, one stage after the other. */
-export const verdict: readonly Stage[] = [
-  short,
-  long(20, 'earlier-programs', 'shadow'),
-  users(),
-  restarts,
-  alone,
-  calm,
-  shared,
-];
+export const verdict: readonly Stage[] = [short, long, users(), restarts, alone, calm, shared];
 
 /** How long stages are planned to take together. */
 export function plannedMinutes(stages: readonly Stage[]): number {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import type { Part } from './parts.ts';
+import type { Job } from './parts.ts';
 
 /** How long a part gets to clean up after SIGTERM, in milliseconds. */
 const cleanUpMs = 20_000;
@@ -27,7 +27,7 @@ export interface Setting {
   /** Gets the output too. */
   print(text: string | Buffer): void;
   /** After how many milliseconds a part counts as hung. */
-  msMax(part: Part): number;
+  msMax(part: Job): number;
   /** Stops the running parts. */
   readonly signal: AbortSignal;
 }
@@ -48,7 +48,7 @@ export function settingFor(folder: string): Setting {
 }
 
 /** Runs a part once. */
-export async function runPart(part: Part, { root, folder, print, msMax, signal }: Setting): Promise<Result> {
+export async function runPart(part: Job, { root, folder, print, msMax, signal }: Setting): Promise<Result> {
   const logPath = join(folder, `${part.name}.log`);
   mkdirSync(folder, { recursive: true });
   writeFileSync(logPath, '');

@@ -15,8 +15,11 @@ const manyCases = (seed: number, shards: number, command: string) =>
   `QUORATE_CASES=many QUORATE_SEED=${seed} ${command} --shard=${(seed % shards) + 1}/${shards}`;
 const writerSettings = Object.entries(changingWriters.settings ?? {}).map((setting) => setting.join('='));
 
-/** Packages whose own short tests are meant to notice each change. */
-const mutated = ['raft', 'wal', 'bbolt', 'snapshot', 'mvcc-store', 'lease', 'auth', 'backup'];
+/** Folders whose own short tests are meant to notice each change. */
+const mutated = [
+  ...['raft', 'wal', 'bbolt', 'snapshot', 'mvcc-store', 'backup'].map((name) => `${name}/src`),
+  ...['lease', 'auth'].map((name) => `member/src/state/${name}`),
+];
 
 /** What `npm run search` takes in turn. */
 export const searches: readonly Search[] = [
@@ -52,7 +55,7 @@ export const searches: readonly Search[] = [
     command(seed) {
       const folder = `packages/${mutated[seed % mutated.length]}`;
       const test = `--test 'node_modules/.bin/vitest run --bail=1 ${folder}/'`;
-      return `${run('mutate', `--count 5 ${test}`)(seed)} $(git ls-files '${folder}/src/*.ts')`;
+      return `${run('mutate', `--count 5 ${test}`)(seed)} $(git ls-files '${folder}/*.ts')`;
     },
   },
 ];
