@@ -1,5 +1,5 @@
 import { pause, silentLogger } from '@quorate/ports';
-import { RaftMessage } from '@quorate/protocol';
+import { MessageType, RaftMessage } from '@quorate/protocol';
 import { Sharing } from '@quorate/scheduler';
 import { expect, it, vi } from 'vitest';
 import { TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
@@ -63,7 +63,8 @@ it('it does not wait for a timeout if the leader has changed meanwhile', async (
 it.each([
   [4000, 'log'],
   [15_000, 'log'],
-  [60_000, 'database'],
+  [60_000, 'log'],
+  [200_000, 'database'],
 ])('one whose log stalls for %i ms during the catch-up gets the %s', async (stallMs, way) => {
   const { cluster, write, wayOf, lines } = await filled();
   const [absent] = cluster.followers as [TestMember];
@@ -76,6 +77,36 @@ it.each([
     return stall;
   };
   expect(await wayOf(absent, 70, value, stallMs + 10_000)).toBe(way);
+});
+
+/** Sends a member's appends through a link of 400 kbit/s with a large buffer, but for those that are lost. */
+function slowDown({ network, clock }: TestCluster, { id }: TestMember, isLost = (_bytes: number) => false) {
+  const link = { bytes: 0, busyUntilMs: 0 };
+  network.intercept = (message) => {
+    if (message.to !== id || message.type !== MessageType.MsgApp) return false;
+    const { length } = RaftMessage.encode(message);
+    if (isLost(length)) return true;
+    link.bytes += length;
+    link.busyUntilMs = Math.max(link.busyUntilMs, clock.monotonicMs()) + length / 50;
+    clock.setTimer(link.busyUntilMs - clock.monotonicMs(), () => network.release(message));
+    return true;
+  };
+  return link;
+}
+
+it.each([
+  ['loses nothing', 0],
+  ['loses the first append', 1],
+])('over a slow link that %s, the entries are sent once, and as fast as it allows', async (_, losses) => {
+  const { cluster, write, wayOf } = await filled();
+  const [absent] = cluster.followers as [TestMember];
+  absent.crash();
+  await write(70, value);
+  let left = losses;
+  const link = slowDown(cluster, absent, (bytes) => bytes > 100_000 && left-- > 0);
+  // The entries alone take 14 s.
+  expect(await wayOf(absent, 70, value, 25_000)).toBe('log');
+  expect(link.bytes).toBeLessThan(1.5 * 70 * value.length);
 });
 
 it('one whose entries are gone from the disk gets the database', async () => {

@@ -1,4 +1,4 @@
-import { mark, pause } from '@quorate/ports';
+import { mark, pause, transferMsMax } from '@quorate/ports';
 import { type Entry, MessageType, type RaftMessage } from '@quorate/protocol';
 import { hexId } from '@quorate/protocol/conventions';
 import type { MemoryStorage, RawNode } from '@quorate/raft';
@@ -14,7 +14,7 @@ import type { LaggingMembers } from './lagging-members.ts';
 
 /** How often acknowledgements are looked for while nothing can be sent, in milliseconds. */
 const pollMs = 10;
-/** An attempt ends after this many election timeouts without an acknowledgement. */
+/** An attempt ends after this many election timeouts without an acknowledgement, unless the link may be slow. */
 const electionsMax = 3;
 /**
  * How often such an attempt is repeated from the same index before the database is sent. The member may only be busy:
@@ -156,14 +156,39 @@ export class LogCatchUp {
       const isNeeded = (unacknowledged.at(-1)?.index ?? 0) + 1 < storage.firstIndex();
       return isNeeded && unacknowledged.reduce((sum, { bytes }) => sum + bytes, 0) < limits.appendBytes.max;
     };
+    const until = async (condition: (matchIndex: number) => boolean): Promise<boolean> => {
+      while (!(await this.#until(request, condition))) {
+        const matchIndex = this.#matchIndex(request) ?? 0;
+        const oldest = unacknowledged.find(({ index }) => index > matchIndex);
+        if (!(await this.#arrivesLate(request, oldest?.bytes ?? 0))) return false;
+      }
+      return true;
+    };
     for await (const { previous, entries, bytes } of inAppends(committedEntries(disk, layout.walDirectory, after))) {
       const withheld = withheldFrom(request.to, entries);
       if (withheld !== undefined) throw new Error(`the member cannot apply entry ${withheld}, so it gets the database`);
-      if (!(await this.#until(request, hasRoom))) return false;
+      if (!(await until(hasRoom))) return false;
       this.#append(request, previous, entries);
       unacknowledged.push({ index: previous.index + entries.length, bytes });
     }
-    return this.#until(request, (matchIndex) => matchIndex >= (unacknowledged.at(-1)?.index ?? 0));
+    return until((matchIndex) => matchIndex >= (unacknowledged.at(-1)?.index ?? 0));
+  }
+
+  /**
+   * Whether an append of these bytes was only slow, so that repeating it would fill the link with copies. A probe waits
+   * behind it. If the member responds to that without having acknowledged more, the append was lost or dropped.
+   */
+  async #arrivesLate(request: RaftMessage, bytes: number): Promise<boolean> {
+    const { clock, transport } = this.#options;
+    const before = this.#matchIndex(request);
+    if (before === undefined) return false;
+    const untilMs = clock.monotonicMs() + transferMsMax(bytes);
+    const mayArrive = () => clock.monotonicMs() < untilMs && transport.activeSinceMs(request.to) !== undefined;
+    while (this.#matchIndex(request) === before && mayArrive()) {
+      await this.#commitIndex(request);
+      if (this.#acknowledged.has(request.to)) break;
+    }
+    return (this.#matchIndex(request) ?? 0) > before;
   }
 
   /** Waits for a condition on the member's progress. Resolves with false if it makes none, or raft no longer waits. */
