@@ -38,6 +38,25 @@ describe('two members', () => {
     expect(a.asked.some((line) => line.startsWith('POST'))).toBe(false);
   });
 
+  it('repeat a large append at once only if it was rejected', async () => {
+    await using a = await TestPeer.start(1n, { clock: new VirtualClock() });
+    await using b = await TestPeer.start(2n);
+    join(a, b);
+    await connected(a, b);
+    const large = append(1n, 2n, 6, 100_000);
+    const reject = async (index: number) => {
+      b.transport.send([{ ...heartbeat(2n, 1n), type: MessageType.MsgAppResp, reject: true, index }]);
+      await until(() => a.handler.received.some((message) => message.index === index), 'the rejection');
+    };
+    a.transport.send([large]);
+    await reject(4);
+    a.transport.send([large, append(1n, 2n, 3)]);
+    await reject(5);
+    a.transport.send([large, append(1n, 2n, 9)]);
+    await until(() => indexes(b).includes(8), 'the last append');
+    expect(indexes(b)).toEqual([5, 2, 5, 8]);
+  });
+
   it('use single messages while there is no stream, and learn the URLs of unknown senders', async () => {
     await using a = await TestPeer.start(1n);
     await using b = await TestPeer.start(2n);

@@ -76,6 +76,7 @@ export class RemotePeer {
     this.#others = new OutgoingStream({ kind: 'message', ...outgoing });
     const onMessages = (messages: readonly RaftMessage[]) => {
       for (const message of messages) {
+        this.#repeated.received(message);
         if (isBetweenMembers(message) && !failpoints?.skips('raftDropHeartbeat')) handler.receive(normalised(message));
       }
     };

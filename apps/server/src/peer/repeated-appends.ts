@@ -39,6 +39,11 @@ export class RepeatedAppends {
     return false;
   }
 
+  /** To be called with each message from the member. An append that it has rejected is no longer on its way. */
+  received({ type, reject, index }: RaftMessage): void {
+    if (type === MessageType.MsgAppResp && reject && index === this.#last?.index) this.forget();
+  }
+
   /** To be called when what was sent may have been lost. */
   forget(): void {
     this.#last = undefined;
