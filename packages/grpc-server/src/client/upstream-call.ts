@@ -61,6 +61,7 @@ export function callHeaders(
 
 /** A call to a member. Messages are passed on without being decoded. */
 export class UpstreamCall implements ResponseHandler {
+  readonly #connection: Http2ClientConnection;
   readonly #stream: ClientStream;
   readonly #handler: AnswerHandler;
   readonly #limits: MessageLimits;
@@ -79,10 +80,16 @@ export class UpstreamCall implements ResponseHandler {
     limits: MessageLimits,
     handler: AnswerHandler,
   ) {
+    this.#connection = connection;
     this.#handler = handler;
     this.#limits = limits;
     this.#messages = new MessageReader(new ReceiveBuffer(), limits.receiveBytesMax);
     this.#stream = connection.request(headers, false, this);
+  }
+
+  /** What has arrived for all calls on its connection, in bytes. A response may be waiting behind those of others. */
+  get connectionBytesReceived(): number {
+    return this.#connection.stats.bytesReceived;
   }
 
   /**

@@ -46,3 +46,24 @@ it('a renewal goes to the next member if one is silent', async () => {
   await vi.advanceTimersByTimeAsync(2_000);
   expect([renewed.mock.calls, silent.cancel.mock.calls.length]).toEqual([[[answer]], 1]);
 });
+
+it.each([
+  ['waits behind a download on a slow link', 40, 0],
+  ['does not wait for a member that sends only a little else', 1, 3],
+])('a renewal %s', async (_, bytesPerMs, cancels) => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const answer = LeaseKeepAliveResponse.encode(LeaseKeepAliveResponse.create({ id: 5n, ttl: 60 }));
+  const cancel = vi.fn();
+  const stream = async (_path: string, _caller: unknown, { message }: AnswerHandler) => ({
+    write: () => setTimeout(() => message(answer), 20_000),
+    cancel,
+    get connectionBytesReceived() {
+      return 1e9 + bytesPerMs * performance.now();
+    },
+  });
+  const keepAlives = new KeepAlives({ stream, runtime: hostRuntime } as unknown as Upstream);
+  const renewed = keepAlives.renew(5n, []).catch(() => undefined);
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect([await renewed, cancel.mock.calls.length]).toEqual([cancels === 0 ? answer : undefined, cancels]);
+});

@@ -2,6 +2,7 @@ import type { Timer, TimerClock } from '@quorate/client-core';
 import { isRpcError, RpcError, StatusCode } from '@quorate/grpc-server';
 import type { UpstreamCall } from '@quorate/grpc-server/client';
 import type { HeaderField } from '@quorate/http2';
+import { transferMsMax } from '@quorate/ports';
 import { LeaseKeepAliveRequest, LeaseKeepAliveResponse, services } from '@quorate/protocol';
 import type { Upstream } from '../../upstream/upstream.ts';
 
@@ -72,6 +73,7 @@ type Renewal = PromiseWithResolvers<Uint8Array>;
 /** A stream of renewals. */
 class Lane {
   readonly #stream: Promise<UpstreamCall>;
+  #call: UpstreamCall | undefined;
   readonly #clock: TimerClock;
   readonly #sent = new Map<bigint, Renewal>();
   /**
@@ -83,6 +85,8 @@ class Lane {
   readonly #onEnd: () => void;
   /** Ends the stream when it is idle, or the member is silent. */
   #timer: Timer | undefined;
+  /** What the connection had received when the timer was set. */
+  #bytesBefore = 0;
 
   constructor(upstream: Upstream, headers: readonly HeaderField[], patienceMs: number, onEnd: () => void) {
     this.#patienceMs = patienceMs;
@@ -96,7 +100,13 @@ class Lane {
         end: (error) => this.#ended(error),
       },
     );
-    this.#stream.catch((error) => this.#ended(error));
+    this.#stream.then(
+      (call) => {
+        this.#call = call;
+        this.#bytesBefore = call.connectionBytesReceived;
+      },
+      (error) => this.#ended(error),
+    );
   }
 
   /** The leases about which the member owes an answer. */
@@ -128,7 +138,11 @@ class Lane {
   }
 
   #endAfter(ms: number): void {
+    this.#bytesBefore = this.#call?.connectionBytesReceived ?? 0;
     const end = () => {
+      // The answers may be waiting behind a download that fills a slow link, and so would those of a new stream.
+      const bytes = (this.#call?.connectionBytesReceived ?? 0) - this.#bytesBefore;
+      if (this.#sent.size > 0 && transferMsMax(bytes) >= ms / 2) return this.#endAfter(ms);
       this.#stream.then((stream) => stream.cancel()).catch(() => undefined);
       this.#ended(new RpcError(StatusCode.Unavailable, `the member has renewed no lease for ${ms / 1_000} s`));
     };
