@@ -1,5 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { EtcdClient } from '../client.ts';
+import { op } from '../index.ts';
 import { prefix } from '../kv/key-range.ts';
 import { register } from '../registration/registration.ts';
 import { ServerProcess } from './server-process.ts';
@@ -57,6 +59,25 @@ describe.concurrent.each(servers)('a client of %s', (kind) => {
     used.partition();
     await expect(client.kv.put('any', '', { timeoutMs: 100 })).rejects.toMatchObject({ code: 'timeout' });
     await puts();
+  });
+
+  it.for(['its own', 'another'])('keeps a leadership as in the README while %s endpoint hangs', async (which, test) => {
+    await using one = await startProxy();
+    await using other = await startProxy();
+    await using client = new EtcdClient({ endpoints: [one.endpoint, other.endpoint] });
+    for (const { endpoint } of [one, other]) await client.kv.get('any', { endpoint });
+    const before = one.bytes;
+    await using leadership = await client.election(which).campaign('x'.repeat(10_000), { ttlSeconds: 10 });
+    const isOneUsed = one.bytes - before >= 10_000;
+    (isOneUsed === (which === 'its own') ? one : other).partition();
+    const { signal } = leadership;
+    // Longer than the lease, and than the keepalive takes to give the connection up.
+    for (const untilMs = performance.now() + 16_000; performance.now() < untilMs; await sleep(1000)) {
+      const txn = client.kv.txn().if(leadership.isLeader()).do(op.put('last-run', ''));
+      // Only a call that is waiting at the endpoint has to be repeated.
+      test.expect(await txn.commit({ signal, idempotent: which === 'its own' })).toMatchObject({ succeeded: true });
+    }
+    test.expect(signal.aborted).toBe(false);
   });
 
   it('stops waiting for the end of a registration, a session or a lock while the cluster is down', async ({
