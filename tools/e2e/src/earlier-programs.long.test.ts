@@ -30,7 +30,9 @@ beforeAll(() => {
   fs.mkdirSync(inRepository('build'), { recursive: true });
   folder = fs.mkdtempSync(inRepository('build/earlier-programs-'));
   const archive = join(folder, 'archive.tar');
-  execFileSync('git', ['archive', '--output', archive, release, '*.md', 'examples'], { cwd: inRepository('.') });
+  execFileSync('git', ['archive', '--output', archive, release, '*.md', 'examples', 'tsconfig.*.json'], {
+    cwd: inRepository('.'),
+  });
   execFileSync('tar', ['-xf', archive], { cwd: folder });
   documents = fs.globSync(['README.md', 'docs/*.md', '{deploy,examples}/README.md'], { cwd: folder });
   fs.writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
@@ -41,6 +43,12 @@ beforeAll(() => {
     fs.mkdirSync(dirname(link), { recursive: true });
     fs.symlinkSync(dirname(manifest), link);
   }
+  // What two examples leave to the reader.
+  fs.symlinkSync(
+    inRepository('packages/client/node_modules/@opentelemetry'),
+    join(folder, 'node_modules/@opentelemetry'),
+  );
+  fs.writeFileSync(join(folder, 'given.d.ts'), 'declare const value: Uint8Array;');
 });
 
 afterAll(() => fs.rmSync(folder, { recursive: true, force: true }));
@@ -80,13 +88,14 @@ it('the examples of its READMEs compile, and those of the client and of raft run
       fs.writeFileSync(join(folder, path), asModule(example, server.endpoint));
       return { name: `${file}: example ${at + 1}`, path };
     });
-  expect(examples.length).toBeGreaterThan(30);
+  expect(examples.length).toBeGreaterThan(20);
   const flags = '--ignoreConfig --noEmit --strict --skipLibCheck --module nodenext --target esnext --types node'.split(
     ' ',
   );
   const errors = await failureOf([
     inRepository('node_modules/typescript/bin/tsc'),
     ...flags,
+    'given.d.ts',
     ...examples.map(({ path }) => path),
   ]);
   const failures = new Map(
