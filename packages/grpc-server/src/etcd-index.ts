@@ -4,6 +4,7 @@ export { ClientVersions } from './etcd/client-versions.ts';
 export { etcdGate } from './etcd/gates.ts';
 export { checkOverlaps } from './etcd/kv/txn-overlaps.ts';
 export { keepAliveStreams } from './etcd/lease/keep-alive-stream.ts';
+export { decodeLongList, encodeLongList } from './etcd/lease/long-list.ts';
 export { fillHeader } from './etcd/response-header.ts';
 export { GRPC_OVERHEAD_BYTES } from './etcd/service-options.ts';
 export { WatchMeasures } from './etcd/watch/watch-measures.ts';

@@ -1,7 +1,6 @@
 // For encoding and decoding messages by hand.
 
 export { readTxnRequest } from './gen/rpc.ts';
-export { decodeLongList, encodeLongList } from './long-list.ts';
 export { allocate, slabAllocator } from './wire/allocate.ts';
 export { ByteQueue } from './wire/byte-queue.ts';
 export { copyBytes, delimitedSize, writeBytes } from './wire/bytes.ts';

@@ -115,6 +115,7 @@ export const limits = {
 // With a negative time, every turn applies a single entry, even if the clock stands still.
 const small = {
   applyTurn: -1,
+  upkeepTurn: 0.05,
   valueCache: 65_536,
   history: 500,
   keptEvents: 300,

@@ -93,7 +93,7 @@ function* holdersOf(activity: Activity, connections: Connections): Computation<A
       emptyLeases: emptyLeases + counts.emptyLeases,
       watches: watches + counts.watches,
     });
-    if (++handled % sliceLength === 0) yield;
+    if (++handled % sliceLength.max === 0) yield;
   }
   return largest(holders.values(), entriesMax, ({ leases, emptyLeases, watches }) => leases + emptyLeases + watches);
 }
@@ -102,7 +102,7 @@ function* addWatches(activity: Activity, connections: Connections): Computation<
   const lagging: ActivityLag[] = [];
   let handled = 0;
   for (const [call, source] of [...activity.watchStreams]) {
-    if (++handled % sliceLength === 0) yield;
+    if (++handled % sliceLength.max === 0) yield;
     const meter = activity.meterOf(call);
     const lag = source.lag?.();
     if (meter === undefined || lag === undefined || lag.watchers === 0) continue;

@@ -1,10 +1,11 @@
+import { knob } from '@quorate/ports';
 import type { ActivityClient } from '@quorate/protocol';
 import type { Computation } from '@quorate/scheduler';
 import { type ClientLoad, type ClientTable, clientOf, type MeteredConnection } from './client-table.ts';
 import { Load } from './load.ts';
 
 /** Connections or watch streams that are handled in about a millisecond. */
-export const sliceLength = 200;
+export const sliceLength = knob('activitySliceLength', 200, 1);
 
 interface Client extends ClientLoad {
   byKind: Map<string, SimilarConnections>;
@@ -46,7 +47,7 @@ export class ClientSums {
       // Otherwise, the lag would be shown beside the address of a connection that keeps up.
       const kind = `${load.lagRevisions > 0} ${load.kind}`;
       addSimilar(client, kind, { load, count: 0, address: caller.address, costMax: load.cost }).count++;
-      if (++handled % sliceLength === 0) yield;
+      if (++handled % sliceLength.max === 0) yield;
     }
   }
 

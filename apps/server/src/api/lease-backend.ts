@@ -1,4 +1,5 @@
 import type { LeaseBackend } from '@quorate/grpc-server';
+import { knob } from '@quorate/ports';
 import { LeaseGrantResponse, LeaseTimeToLiveResponse, ResponseHeader, services } from '@quorate/protocol';
 import type { Slices } from '@quorate/scheduler';
 import type { Activity } from '../activity/activity.ts';
@@ -11,7 +12,7 @@ const { LeaseGrant, LeaseRevoke, LeaseKeepAlive, LeaseTimeToLive, LeaseLeases } 
 const positiveIdMask = (1n << 63n) - 1n;
 
 /** Leases that are listed in about a millisecond. */
-const sliceLength = 10_000;
+const sliceLength = knob('leaseStatusesPerSlice', 10_000, 1);
 
 /** A member's leases: granted and revoked through the log, renewed on the leader. */
 export function createLeaseBackend(pipeline: Pipeline, activity?: Activity): LeaseBackend {
@@ -69,6 +70,6 @@ export function createLeaseBackend(pipeline: Pipeline, activity?: Activity): Lea
 
 function* statusesOf(ids: readonly bigint[]): Slices<{ id: bigint }[]> {
   const statuses: { id: bigint }[] = [];
-  for (const id of ids) if (statuses.push({ id }) % sliceLength === 0) yield;
+  for (const id of ids) if (statuses.push({ id }) % sliceLength.max === 0) yield;
   return statuses;
 }

@@ -1,4 +1,5 @@
 import type { Member } from '@quorate/member';
+import { knob } from '@quorate/ports';
 import type { WatcherOptions } from '@quorate/protocol/conventions';
 import type { Pace } from '@quorate/scheduler';
 import { mayRead } from './authorize.ts';
@@ -9,7 +10,7 @@ export type Keys = Pick<WatcherOptions, 'key' | 'rangeEnd'>;
 const openEnd = Uint8Array.of(0);
 
 /** Watchers that are checked between two looks at the clock. Ending them all takes less than a millisecond. */
-const checksPerLook = 32;
+const checksPerLook = knob('watchChecksPerLook', 32, 1);
 
 /** A watcher that lasts for as long as its user may read its keys. */
 export interface GuardedWatcher {
@@ -92,7 +93,7 @@ export class WatchRights {
     let checked = 0;
     for (const watcher of user.watchers) {
       watcher.check();
-      if (++checked % checksPerLook === 0 && pace.isOver) await pace.pause();
+      if (++checked % checksPerLook.max === 0 && pace.isOver) await pace.pause();
     }
     if (changes === this.#changes) user.ranges = this.#rangesOf(name);
   }

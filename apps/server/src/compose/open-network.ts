@@ -121,7 +121,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
       });
       return tracing?.transport(transport) ?? transport;
     },
-    remote: remoteMembers(http),
+    remote: remoteMembers(http, sharing.turnsOfPeers),
     peers: remotePeers(http, self, tls.clientDialer, peerSide.tickets, patientResolver(logger)),
     async discover(signal) {
       const found = await findFounders(config, logger, signal);

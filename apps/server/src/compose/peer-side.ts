@@ -98,6 +98,7 @@ export class PeerSide {
     const answer = peerRequestListener({
       transport,
       requests,
+      turns: this.#sharing.turnsOfPeers,
       logger: this.#logger,
       now: () => new Date(),
       strangerBytesMax: requestBytesMax + limits.append.max,

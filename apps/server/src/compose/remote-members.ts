@@ -1,5 +1,6 @@
 import { MemberError, type RemoteMembers } from '@quorate/member';
 import { LeaseInternalRequest, LeaseTimeToLiveRequest } from '@quorate/protocol';
+import type { Turns } from '@quorate/scheduler';
 import { decodeMembers } from '@quorate/snapshot/cluster';
 import { PeerClient } from '../peer/client/peer-client.ts';
 import type { PeerHttp } from '../peer/http/peer-request.ts';
@@ -15,7 +16,7 @@ const leaseTimeoutMs = 2000;
 const promoteTimeoutMs = 7000;
 
 /** Sends requests to other members over etcd's peer protocol. */
-export function remoteMembers(http: PeerHttp): RemoteMembers {
+export function remoteMembers(http: PeerHttp, turns: Turns): RemoteMembers {
   const client = new PeerClient(http);
   return {
     serverVersion: (urls) => client.serverVersion(urls, versionTimeoutMs),
@@ -24,7 +25,7 @@ export function remoteMembers(http: PeerHttp): RemoteMembers {
     leaseTimeToLive: async (leaderUrls, id, withKeys, timeoutMs = leaseTimeoutMs, asker = undefined) => {
       const asked = LeaseTimeToLiveRequest.create({ id, keys: withKeys });
       const request = LeaseInternalRequest.create({ leaseTimeToLiveRequest: asked });
-      const response = await client.leaseTimeToLive(leaderUrls(), request, timeoutMs, asker);
+      const response = await client.leaseTimeToLive(leaderUrls(), request, turns, timeoutMs, asker);
       const answer = response?.leaseTimeToLiveResponse;
       if (!answer) return undefined;
       const { grantedTtl, ttl: remainingTtl, keys } = answer;

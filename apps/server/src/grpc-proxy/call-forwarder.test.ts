@@ -24,7 +24,11 @@ async function read(path: string, request: Uint8Array, ...revisions: number[]) {
   };
   const view = new ClusterView();
   view.learn(RangeResponse.encode(RangeResponse.create({ header: header(7) })));
-  const answer = await new CallForwarder(upstream as Upstream, view, new Map()).ordered(path, request, thisProcess);
+  const answer = await new CallForwarder(upstream as Upstream, view, {} as never, new Map()).ordered(
+    path,
+    request,
+    thisProcess,
+  );
   return { asked, revision: RangeResponse.decode(answer).header?.revision };
 }
 

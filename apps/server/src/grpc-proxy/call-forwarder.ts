@@ -9,7 +9,9 @@ import {
   type StreamReceiver,
   streaming,
 } from '@quorate/grpc-server';
+import { knob } from '@quorate/ports';
 import { type MethodDescriptor, services } from '@quorate/protocol';
+import type { Turns } from '@quorate/scheduler';
 import { callerOf, type ForwardedCaller, type Upstream } from '../upstream/upstream.ts';
 import { type ClusterView, headerOf } from './cluster-view.ts';
 import type { RawTranslation } from './namespace/translations.ts';
@@ -18,7 +20,7 @@ const { Range, Txn } = services['etcdserverpb.KV'];
 const { Snapshot } = services['etcdserverpb.Maintenance'];
 
 /** Answers up to this size are translated in one go, which takes a millisecond at most. */
-const longAnswerBytes = 64 * 1024;
+const longAnswerBytes = knob('translatedAtOnceBytes', 64 * 1024, 50);
 
 /** Leaves requests encoded. */
 const asBytes: MessageDecoder<Uint8Array> = { decode: (bytes) => bytes };
@@ -27,11 +29,13 @@ const asBytes: MessageDecoder<Uint8Array> = { decode: (bytes) => bytes };
 export class CallForwarder {
   readonly #upstream: Upstream;
   readonly #view: ClusterView;
+  readonly #turns: Turns;
   readonly #translations: ReadonlyMap<string, RawTranslation> | undefined;
 
-  constructor(upstream: Upstream, view: ClusterView, translations?: ReadonlyMap<string, RawTranslation>) {
+  constructor(upstream: Upstream, view: ClusterView, turns: Turns, translations?: ReadonlyMap<string, RawTranslation>) {
     this.#upstream = upstream;
     this.#view = view;
+    this.#turns = turns;
     this.#translations = translations;
   }
 
@@ -65,7 +69,8 @@ export class CallForwarder {
     this.#view.learn(answer);
     if (translation === undefined) return answer;
     const { leave, leaveInSlices } = translation;
-    return answer.length > longAnswerBytes && leaveInSlices ? leaveInSlices(answer) : leave(answer);
+    const isLong = answer.length > longAnswerBytes.max;
+    return isLong && leaveInSlices ? this.#turns.pace().run(leaveInSlices(answer)) : leave(answer);
   }
 
   /**

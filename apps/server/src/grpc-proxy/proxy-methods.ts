@@ -57,7 +57,7 @@ export class ProxyMethods {
     sharing.follow(limits.proxyEvents, (bytes) => (this.hub.eventMemory.bytesMax = bytes));
     sharing.follow(limits.proxyAnswers, (bytes) => (this.cache.bytesMax = bytes));
     this.keepAlives = new KeepAlives(upstream);
-    this.#forwarder = new CallForwarder(upstream, view, space && translations(space));
+    this.#forwarder = new CallForwarder(upstream, view, sharing.turns, space && translations(space));
     this.#leaseRules = space && leaseRules(new LeaseSpace(space, upstream));
     const ask: Ask = (path, request, caller) => this.#forwarder.unary(path, request, caller);
     const { hub, keepAlives } = this;

@@ -341,7 +341,13 @@ it('round trips are counted, and a listener has no limits unless they are set', 
   const clock = new VirtualClock();
   await using a = await TestPeer.start(1n, { clock });
   const { transport } = a;
-  const listener = peerRequestListener({ transport, requests: {} as never, logger: a.logger, now: () => new Date(0) });
+  const listener = peerRequestListener({
+    transport,
+    requests: {} as never,
+    turns: {} as never,
+    logger: a.logger,
+    now: () => new Date(0),
+  });
   const server = createServer(listener).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;

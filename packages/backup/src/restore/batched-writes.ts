@@ -11,7 +11,7 @@ const bytesMax = 4 * 1024 * 1024;
 /** On a member, also after this many slow reads, because a commit may read a neighbour of each page that has shrunk. */
 const slowReadsMax = 8;
 /** The clock is read after this many steps, or after one that has read a page. */
-const stepsPerPoll = 8;
+const stepsPerPoll = knob('replayStepsPerPoll', 8, 1);
 
 /** Gathers the steps of a replay into transactions. A commit for each of a day's segments would take hours. */
 export class BatchedWrites implements Disposable {
@@ -50,7 +50,7 @@ export class BatchedWrites implements Disposable {
     await this.#resume();
     let [count, pageReads] = [0, this.#database.pageReads];
     for (const _ of steps) {
-      if (++count % stepsPerPoll > 0 && pageReads === this.#database.pageReads) continue;
+      if (++count % stepsPerPoll.max > 0 && pageReads === this.#database.pageReads) continue;
       pageReads = this.#database.pageReads;
       if (this.#pace?.isOver) await this.#resume();
     }

@@ -71,7 +71,7 @@ export class DatabaseView implements SourceView {
       if (revision > reached && reached > after && entries.isFull) return reached;
       reached = revision;
       entries.add(entryKind.record, key, value ?? new Uint8Array(0));
-      if (++added % sliceEntries === 0) yield this.#options.store.fetchHistory(revision);
+      if (++added % sliceEntries.max === 0) yield this.#options.store.fetchHistory(revision);
     }
     return this.revision;
   }

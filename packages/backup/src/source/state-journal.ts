@@ -1,4 +1,5 @@
 import type { ReadTransaction } from '@quorate/bbolt';
+import { knob } from '@quorate/ports';
 import type { Slices } from '@quorate/scheduler';
 import { comparePositions, endOfRevision, isBefore, laterOf, type Position } from '../catalog/position.ts';
 import { addPosition, type EntryBlocks, entryKind } from '../object/entry.ts';
@@ -13,7 +14,7 @@ const changesOnly = Uint8Array.of(0);
 const wholeBucket = Uint8Array.of(1);
 
 /** Entries added in a slice, which takes less than a millisecond. */
-export const sliceEntries = 250;
+export const sliceEntries = knob('backupSliceEntries', 250, 2);
 
 /** What a change takes in memory besides its key and value, in bytes. */
 const changeBytes = 320;
@@ -107,7 +108,7 @@ export function* addWholeState(entries: EntryBlocks, transaction: ReadTransactio
     const cursor = transaction.bucket(bucket)?.cursor();
     for (let isThere = cursor?.first(); cursor && isThere; isThere = cursor.next()) {
       entries.add(entryKind.put, cursor.key, cursor.value ?? none);
-      if (++added % sliceEntries === 0) yield;
+      if (++added % sliceEntries.max === 0) yield;
     }
   }
 }

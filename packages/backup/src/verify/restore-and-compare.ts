@@ -172,7 +172,7 @@ function* hashesOf(entries: EntryBlocks): Slices<ReadonlyMap<string, string>> {
       if (kind === entryKind.bucket) hash = createHash('sha256');
       if (kind === entryKind.bucket) hashes.set(keyText(key), hash);
       else hash.update(`${key.length} ${value.length} `).update(key).update(value);
-      if (++count % sliceEntries === 0) yield;
+      if (++count % sliceEntries.max === 0) yield;
     }
   }
   return new Map([...hashes].map(([bucket, each]) => [bucket, each.digest('hex')]));

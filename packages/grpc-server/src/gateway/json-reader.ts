@@ -1,3 +1,4 @@
+import { knob } from '@quorate/ports';
 import { type AnyMessageCodec, type FieldDescriptor, recursionLimit } from '@quorate/protocol';
 import { allAtOnce, type Computation } from '@quorate/scheduler';
 import { tooDeepText } from '../status/rpc-error.ts';
@@ -24,7 +25,7 @@ const valuesMaxOfShortText = 100_000;
 const charactersPerValueMin = 5;
 
 /** Fields and elements that are converted in one slice. */
-const sliceValues = 2_000;
+const sliceValues = knob('jsonSliceValues', 2_000, 1);
 
 /** Every integer with this many digits is too large for 64 bits. Converting millions of digits would take seconds. */
 const digitsMax = 40;
@@ -116,7 +117,7 @@ export function* fromJsonInSlices(
   }
   const message: Record<string, unknown> = {};
   for (const name of Object.keys(json)) {
-    if (++done.values % sliceValues === 0) yield;
+    if (++done.values % sliceValues.max === 0) yield;
     const value = (json as Record<string, unknown>)[name];
     const field = codec.fields.find(({ protoName, jsonName }) => protoName === name || jsonName === name);
     if (field === undefined || value === null) continue;
@@ -126,7 +127,7 @@ export function* fromJsonInSlices(
     }
     const read = [];
     for (const element of field.repeated ? (value as unknown[]) : [value]) {
-      if (++done.values % sliceValues === 0) yield;
+      if (++done.values % sliceValues.max === 0) yield;
       const converted =
         field.kind === 'message'
           ? yield* fromJsonInSlices(field.message as AnyMessageCodec, element, depth + 1, done)

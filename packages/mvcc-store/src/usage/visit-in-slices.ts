@@ -6,7 +6,7 @@ import type { TreeIndex } from '../tree-index/tree-index.ts';
 
 /** A slice takes less than a millisecond, and its entries fit in the processor's cache. */
 const usageSliceKeys = knob('usageSliceKeys', 1_000, 2);
-const sliceVersionsMax = 20_000;
+const sliceVersionsMax = knob('usageSliceVersions', 20_000, 2);
 
 /** The keys from `start` up to `end`; undefined means to the last. */
 export interface KeySpan {
@@ -35,7 +35,8 @@ export function* visitInSlices(
     const isFull = slice.length === usageSliceKeys.max;
     let versions = 0;
     let length = 0;
-    while (length < slice.length && versions < sliceVersionsMax) versions += entries.count(slice[length++] as number);
+    while (length < slice.length && versions < sliceVersionsMax.max)
+      versions += entries.count(slice[length++] as number);
     const hasMore = isFull || length < slice.length;
     slice.length = length;
     visit(slice);

@@ -1,6 +1,6 @@
 import { Database, type ReadTransaction } from '@quorate/bbolt';
 import { crc32c } from '@quorate/crc32c';
-import type { Clock, Disk } from '@quorate/ports';
+import { type Clock, type Disk, knob } from '@quorate/ports';
 import { KeyValue } from '@quorate/protocol';
 import { isTombstoneKey, mainOf } from '@quorate/protocol/conventions';
 import { Turns } from '@quorate/scheduler';
@@ -34,7 +34,7 @@ export interface StatusOptions {
 }
 
 /** Pairs between two looks at the clock, and between two reports of progress. */
-const pairsPerLook = 100;
+const pairsPerLook = knob('statusPairsPerLook', 100, 1);
 const pairsPerReport = 10_000;
 
 /** Maximum number of problems reported for a damaged database. More would not help, and there could be millions. */
@@ -88,7 +88,7 @@ async function sumUp(transaction: ReadTransaction, { clock, onProgress }: Status
       if (isKeyBucket) keys.see(key, value);
       doneBytes += key.length + value.length;
       if (++totalPairs % pairsPerReport === 0) onProgress?.(doneBytes, totalSize);
-      if (totalPairs % pairsPerLook === 0 && pace?.isOver) await pace.pause();
+      if (totalPairs % pairsPerLook.max === 0 && pace?.isOver) await pace.pause();
     }
   }
   const version = new TextDecoder().decode(transaction.get('meta', new TextEncoder().encode('storageVersion')));

@@ -1,11 +1,12 @@
 import { createHash, type Hash } from 'node:crypto';
 import type { ReadTransaction } from '@quorate/bbolt';
 import { crc32c } from '@quorate/crc32c';
+import { knob } from '@quorate/ports';
 import { KeyValue, LeaseRecord } from '@quorate/protocol';
 import { isTombstoneKey, mainOf, readCompactMarks } from '@quorate/protocol/conventions';
 
 /** Bytes hashed between two pauses: a few milliseconds of work. */
-const sliceBytes = 512 * 1024;
+const sliceBytes = knob('fingerprintSliceBytes', 512 * 1024, 1024);
 
 /** A `Set` holds only 2^24 values, so the keys are spread over several. */
 const keySets = 16;
@@ -38,7 +39,7 @@ export async function dataFingerprint(transaction: ReadTransaction, pause: () =>
         // A restore that raises the revision leaves an empty record behind.
         if (value.length > 0 && (mainOf(key) > compacted || survivors.includes(key, value))) addPair(keys, key, value);
         bytes += key.length + value.length;
-        if (bytes < sliceBytes) continue;
+        if (bytes < sliceBytes.max) continue;
         bytes = 0;
         await pause();
       }

@@ -1,4 +1,4 @@
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { knob } from '@quorate/ports';
 import { KeyValue, RangeResponse } from '@quorate/protocol';
 import {
   copyBytes,
@@ -11,26 +11,27 @@ import {
   writeBytes,
   writeVarint,
 } from '@quorate/protocol/wire';
+import type { Computation } from '@quorate/scheduler';
 
 const pairsTag = fieldTag(RangeResponse, 'kvs');
 const keyTag = fieldTag(KeyValue, 'key');
 
-/** Bytes to process per turn of the event loop: less than a millisecond of work. */
-const sliceBytes = 256 * 1024;
+/** Bytes to process in a slice: less than a millisecond of work. */
+const sliceBytes = knob('translatedSliceBytes', 256 * 1024, 50);
 
 /**
  * Removes the first `prefixBytes` from every key in the answer to a range request. It works in slices, so that an
  * answer of a hundred megabytes does not delay other calls. Values are copied without being decoded.
  */
-export async function leaveRange(answer: Uint8Array, prefixBytes: number): Promise<Uint8Array> {
+export function* leaveRange(answer: Uint8Array, prefixBytes: number): Computation<Uint8Array> {
   // The answer can only become shorter.
   const out = Buffer.allocUnsafe(answer.length);
   let written = 0;
-  let sliceEnd = sliceBytes;
+  let sliceEnd = sliceBytes.max;
   for (let position = 0; position < answer.length; ) {
     if (position >= sliceEnd) {
-      await nextTurn();
-      sliceEnd = position + sliceBytes;
+      yield;
+      sliceEnd = position + sliceBytes.max;
     }
     const start = position;
     const tag = readTag(answer, position, answer.length);

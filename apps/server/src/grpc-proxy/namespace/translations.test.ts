@@ -7,6 +7,7 @@ import {
   TxnRequest,
   TxnResponse,
 } from '@quorate/protocol';
+import { allAtOnce } from '@quorate/scheduler';
 import { describe, expect, it } from 'vitest';
 import { keySpace } from './key-space.ts';
 import { translations } from './translations.ts';
@@ -77,6 +78,6 @@ describe('in a namespace', () => {
     const header = ResponseHeader.create({ revision: 9 });
     const answer = RangeResponse.encode(RangeResponse.create({ header, kvs, more: true, count: 30_000 }));
     const { leave, leaveInSlices } = of(Range.path);
-    expect(Buffer.compare((await leaveInSlices?.(answer)) ?? new Uint8Array(0), leave(answer))).toBe(0);
+    expect(Buffer.compare(leaveInSlices ? allAtOnce(leaveInSlices(answer)) : new Uint8Array(0), leave(answer))).toBe(0);
   });
 });

@@ -7,12 +7,13 @@ import {
   prefixEnd,
   services,
 } from '@quorate/protocol';
+import type { Computation } from '@quorate/scheduler';
 import { leaveRange } from './leave-range.ts';
 
 /** Translates a method's encoded messages into a key space and back. */
 export interface RawTranslation extends Translation<Uint8Array, Uint8Array> {
   /** Like `leave`, for answers that may be very long. */
-  readonly leaveInSlices?: (message: Uint8Array) => Promise<Uint8Array>;
+  readonly leaveInSlices?: (message: Uint8Array) => Computation<Uint8Array>;
 }
 
 /** Translations for the methods whose messages contain keys, by path. */

@@ -7,6 +7,7 @@ import {
   LeaseTimeToLiveRequest,
   LeaseTimeToLiveResponse,
 } from '@quorate/protocol';
+import { Turns } from '@quorate/scheduler';
 import { describe, expect, it } from 'vitest';
 import { PeerHttp } from '../http/peer-request.ts';
 import { TestPeer, testClusterId } from '../testdata/test-peer.ts';
@@ -58,7 +59,7 @@ describe('a client of other members', () => {
     expect(await client.renewLease(urls, 8n, 2000)).toBeUndefined();
     expect(await client.renewLeases(urls, [8n, -7n, 7n], 2000)).toEqual(['not-found', 'undecided', 60]);
     const request = LeaseInternalRequest.create({ leaseTimeToLiveRequest: LeaseTimeToLiveRequest.create({ id: 7n }) });
-    expect(await client.leaseTimeToLive(urls, request, 2000)).toBeDefined();
+    expect(await client.leaseTimeToLive(urls, request, new Turns(new NodeClock()), 2000)).toBeDefined();
     expect(await client.promote(urls, 5n, 2000)).toBe('[{"id":5}]');
     expect(await client.hashKv(urls, testClusterId, 12, 2000)).toMatchObject({
       hash: 42,
@@ -116,7 +117,12 @@ describe('a client of other members', () => {
       200,
       { 'content-type': 'application/protobuf' },
     );
-    const answer = await leader.client.leaseTimeToLive([leader.url], LeaseInternalRequest.create({}), 2000);
+    const answer = await leader.client.leaseTimeToLive(
+      [leader.url],
+      LeaseInternalRequest.create({}),
+      new Turns(new NodeClock()),
+      2000,
+    );
     expect(answer?.leaseTimeToLiveResponse?.keys).toHaveLength(keys.length);
   });
 

@@ -1,5 +1,6 @@
 import { LeaseInternalRequest, LeaseKeepAliveRequest, LeaseKeepAliveResponse } from '@quorate/protocol';
 import { hexId } from '@quorate/protocol/conventions';
+import type { Turns } from '@quorate/scheduler';
 import { askerHeaders, decodeLeaseAnswer, type LeaseAnswer, type LeaseAsker } from '../framing/lease-question.ts';
 import { decodeOutcomes, encodeIntegers, type RenewalOutcome } from '../framing/renewal-batch.ts';
 import { notFromMember } from '../http/member-answer.ts';
@@ -125,6 +126,7 @@ export class PeerClient {
   async leaseTimeToLive(
     urls: readonly string[],
     request: LeaseInternalRequest,
+    turns: Turns,
     timeoutMs: number,
     asker?: LeaseAsker,
   ): Promise<LeaseAnswer | undefined> {
@@ -137,7 +139,7 @@ export class PeerClient {
         timeoutMs,
         leaseAnswerBytesMax,
       );
-      return await decodeLeaseAnswer(asked, this.#http.clock);
+      return await turns.pace().run(decodeLeaseAnswer(asked));
     } catch (error) {
       if (isLeaseNotFound(error)) return undefined;
       throw error;

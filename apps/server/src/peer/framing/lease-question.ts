@@ -1,8 +1,8 @@
-import type { IncomingHttpHeaders } from 'node:http';
-import type { Clock } from '@quorate/ports';
+import type { IncomingHttpHeaders, OutgoingHttpHeaders } from 'node:http';
+import { decodeLongList, encodeLongList } from '@quorate/grpc-server/etcd';
 import { LeaseInternalResponse, LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { hexId, parseHexId } from '@quorate/protocol/conventions';
-import { cursor, decodeLongList, encodeLongList, fieldTag, readLength, writeVarint } from '@quorate/protocol/wire';
+import { cursor, fieldTag, readLength, writeVarint } from '@quorate/protocol/wire';
 import type { Computation } from '@quorate/scheduler';
 
 /** The member that forwards a question, and its raft term when it does. */
@@ -32,32 +32,30 @@ export function askerIn(headers: IncomingHttpHeaders): LeaseAsker | undefined {
   return memberId === undefined ? undefined : { memberId, term: Number(term) };
 }
 
-/** A lease may have millions of keys, so this can take many turns of the event loop. */
-export async function encodeLeaseAnswer({ leaseTimeToLiveResponse: lease, authRevision }: LeaseAnswer, clock: Clock) {
+/** A lease may have millions of keys, so this works in slices. */
+export function* encodeLeaseAnswer({ leaseTimeToLiveResponse: lease, authRevision }: LeaseAnswer): Computation<{
+  headers: OutgoingHttpHeaders;
+  body: Uint8Array;
+}> {
   const headers = authRevision === undefined ? {} : { [authRevisionHeader]: authRevision };
   if (lease === undefined) return { headers, body: new Uint8Array(0) };
-  const parts = await inTurns(encodeLongList(LeaseTimeToLiveResponse, lease, 'keys'), clock);
+  const parts = yield* encodeLongList(LeaseTimeToLiveResponse, lease, 'keys');
   const length = parts.reduce((sum, part) => sum + part.length, 0);
   const prefix = Uint8Array.of(answerTag, 0, 0, 0, 0, 0);
   return { headers, body: Buffer.concat([prefix.subarray(0, writeVarint(prefix, 1, length)), ...parts]) };
 }
 
-export async function decodeLeaseAnswer(
-  { headers, body }: { readonly headers: IncomingHttpHeaders; readonly body: Uint8Array },
-  clock: Clock,
-): Promise<LeaseAnswer> {
+export function* decodeLeaseAnswer({
+  headers,
+  body,
+}: {
+  readonly headers: IncomingHttpHeaders;
+  readonly body: Uint8Array;
+}): Computation<LeaseAnswer> {
   const revision = headers[authRevisionHeader];
   const extras = revision === undefined ? {} : { authRevision: Number(revision) };
   const isOneField = body[0] === answerTag && readLength(body, 1, body.length) + cursor.position === body.length;
   if (!isOneField) return { ...LeaseInternalResponse.decode(body), ...extras };
   const slices = decodeLongList(LeaseTimeToLiveResponse, body.subarray(cursor.position), 'keys');
-  return { leaseTimeToLiveResponse: await inTurns(slices, clock), ...extras };
-}
-
-async function inTurns<Result>(slices: Computation<Result>, clock: Clock): Promise<Result> {
-  for (;;) {
-    const { done, value } = slices.next();
-    if (done) return value;
-    await new Promise<void>((resolve) => clock.nextTurn(resolve));
-  }
+  return { leaseTimeToLiveResponse: yield* slices, ...extras };
 }

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { NodeClock } from '@quorate/node-ports';
 import { VirtualClock } from '@quorate/ports/simulated';
 import { LeaseInternalRequest } from '@quorate/protocol';
+import { Turns } from '@quorate/scheduler';
 import { expect, it, onTestFinished } from 'vitest';
 import { PeerClient } from '../client/peer-client.ts';
 import type { PeerError } from '../peer-error.ts';
@@ -53,7 +54,8 @@ function questions(): Record<keyof PeerClient, Question> {
     backupTarget: (urls) => client.backupTarget(urls, 'probe', msMax),
     renewLease: (urls) => client.renewLease(urls, 7n, msMax),
     renewLeases: (urls) => client.renewLeases(urls, [7n], msMax),
-    leaseTimeToLive: (urls) => client.leaseTimeToLive(urls, LeaseInternalRequest.create({}), msMax),
+    leaseTimeToLive: (urls) =>
+      client.leaseTimeToLive(urls, LeaseInternalRequest.create({}), new Turns(new NodeClock()), msMax),
     promote: (urls) => client.promote(urls, 5n, msMax),
     catchUp: (urls) => client.catchUp(urls, msMax),
     replace: (urls) => client.replace(urls, '{}', msMax),

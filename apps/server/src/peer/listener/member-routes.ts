@@ -1,5 +1,4 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Clock } from '@quorate/ports';
 import {
   type HashKVResponse,
   LeaseInternalRequest,
@@ -7,6 +6,7 @@ import {
   LeaseKeepAliveResponse,
 } from '@quorate/protocol';
 import { hexId } from '@quorate/protocol/conventions';
+import type { Turns } from '@quorate/scheduler';
 import { askerIn, encodeLeaseAnswer } from '../framing/lease-question.ts';
 import { decodeIntegers, encodeOutcomes } from '../framing/renewal-batch.ts';
 import { readBody } from '../http/peer-answer.ts';
@@ -129,11 +129,11 @@ export class MemberRoutes {
     response.writeHead(200).end(encodeOutcomes(outcomes));
   }
 
-  async leaseTimeToLive(request: IncomingMessage, response: ServerResponse, clock: Clock): Promise<void> {
+  async leaseTimeToLive(request: IncomingMessage, response: ServerResponse, turns: Turns): Promise<void> {
     const body = await leaseBody(request);
     const question = decoded(() => LeaseInternalRequest.decode(body));
     const answer = await this.#requests.leaseTimeToLive(question, askerIn(request.headers));
-    const encoded = answer && (await encodeLeaseAnswer(answer, clock));
+    const encoded = answer && (await turns.pace().run(encodeLeaseAnswer(answer)));
     sendLease(response, encoded?.body, encoded?.headers);
   }
 

@@ -1,5 +1,6 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { type Clock, type Logger, RepeatedWarning } from '@quorate/ports';
+import type { Turns } from '@quorate/scheduler';
 import type { HttpPeerTransport } from '../http-peer-transport.ts';
 import { originHeaders, senderOf } from '../identity/peer-identity.ts';
 import { sendDatabase } from './database-route.ts';
@@ -10,6 +11,7 @@ import { clusterHeader, RaftRoutes, type RaftRoutesOptions } from './raft-routes
 export interface PeerListenerOptions extends RaftRoutesOptions {
   readonly transport: HttpPeerTransport;
   readonly requests: PeerRequests;
+  readonly turns: Turns;
   readonly logger: Logger;
 }
 
@@ -88,7 +90,7 @@ function findRoute(
     case '/leases/batch':
       return { method: 'POST', route: (req, res) => member.renewLeases(req, res) };
     case '/leases/internal':
-      return { method: 'POST', route: (req, res) => member.leaseTimeToLive(req, res, options.transport.clock) };
+      return { method: 'POST', route: (req, res) => member.leaseTimeToLive(req, res, options.turns) };
     case '/downgrade/enabled':
       return { method: 'GET', route: (_req, res) => member.downgradeEnabled(res) };
     case '/version':

@@ -1,3 +1,4 @@
+import { Turns } from '@quorate/scheduler';
 import { createServer, type Server } from 'node:http';
 import { type AddressInfo, createServer as createNetServer, type Server as NetServer, type Socket } from 'node:net';
 import { Readable } from 'node:stream';
@@ -97,7 +98,7 @@ export class TestPeer {
     });
     this.#http.on('request', (request) => this.asked.push(`${request.method} ${request.url}`));
     const listener = { transport: this.transport, requests, logger: this.logger, now: () => new Date(0) };
-    this.#http.on('request', peerRequestListener({ ...listener, strangerBytesMax, memoryOf: () => this.unfinished }));
+    this.#http.on('request', peerRequestListener({ ...listener, turns: new Turns(clock), strangerBytesMax, memoryOf: () => this.unfinished }));
   }
 
   static async start(id: bigint, options: TestPeerOptions = {}): Promise<TestPeer> {

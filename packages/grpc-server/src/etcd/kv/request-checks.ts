@@ -1,3 +1,4 @@
+import { knob } from '@quorate/ports';
 import {
   type DeleteRangeRequest,
   type PutRequest,
@@ -19,7 +20,7 @@ import { checkOverlaps, checkOverlapsInSlices } from './txn-overlaps.ts';
 export const txnOpsTotalMax = 16_384;
 
 /** Up to this many operations, a transaction is checked at once: in a few milliseconds, however it is nested. */
-const opsAtOnceMax = 256;
+const opsAtOnceMax = knob('checkedAtOnceOps', 256, 1);
 
 /** Throws etcd's error for a range without a key or with an invalid sort order. */
 export function checkRange(request: RangeRequest): void {
@@ -49,7 +50,7 @@ export function checkDeleteRange(request: DeleteRangeRequest): void {
 export function checkTxn(request: TxnRequest, opsMax: number, isStrict?: () => boolean): Computation<void> | undefined {
   const counted = { total: 0, isNested: false };
   checkOperations(request, opsMax, counted);
-  if (counted.isNested && counted.total > opsAtOnceMax) return checkBranchesInSlices(request, isStrict);
+  if (counted.isNested && counted.total > opsAtOnceMax.max) return checkBranchesInSlices(request, isStrict);
   checkOverlaps(request.success, isStrict);
   checkOverlaps(request.failure, isStrict);
   return undefined;

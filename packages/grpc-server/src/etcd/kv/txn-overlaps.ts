@@ -1,3 +1,4 @@
+import { knob } from '@quorate/ports';
 import { type DeleteRangeRequest, isOpenEnd, type RequestOp } from '@quorate/protocol';
 import { allAtOnce, type Computation } from '@quorate/scheduler';
 import { etcdError } from '../etcd-errors.ts';
@@ -16,7 +17,7 @@ type Pass = 'etcd' | 'forward' | 'backward';
 const beyondAllKeys = '\u0100';
 
 /** Keys and ranges that are handled in one slice. They take about a millisecond. */
-const sliceWrites = 4_000;
+const sliceWrites = knob('overlapSliceWrites', 4_000, 1);
 
 const none: ReadonlySet<string> = new Set();
 
@@ -95,7 +96,7 @@ function* writesOf(operations: readonly RequestOp[], pass: Pass, slice: { writes
     addNested(writes, success, failure);
     // The ranges are sorted again for the next put.
     slice.writes += 1 + success.puts.size + failure.puts.size + writes.deletes.size;
-    if (slice.writes < sliceWrites) continue;
+    if (slice.writes < sliceWrites.max) continue;
     yield;
     slice.writes = 0;
   }

@@ -1,5 +1,4 @@
 import { LeaseKeepAliveResponse, LeaseLeasesResponse, LeaseTimeToLiveResponse, services } from '@quorate/protocol';
-import { encodeLongList } from '@quorate/protocol/wire';
 import type { Sharing } from '@quorate/scheduler';
 import { accountOf } from '../../rpc/account-of.ts';
 import { streaming, unary, unaryEncoded } from '../../rpc/define-method.ts';
@@ -8,6 +7,7 @@ import type { EtcdBackend } from '../backend.ts';
 import { etcdError } from '../etcd-errors.ts';
 import { fillHeader, headerAt } from '../response-header.ts';
 import { keepAliveStreams } from './keep-alive-stream.ts';
+import { encodeLongList } from './long-list.ts';
 
 const lease = services['etcdserverpb.Lease'];
 

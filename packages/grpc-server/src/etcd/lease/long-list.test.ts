@@ -1,8 +1,9 @@
+import { LeaseTimeToLiveResponse, ResponseHeader } from '@quorate/protocol';
+import type { Computation } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
-import { LeaseTimeToLiveResponse, ResponseHeader } from './gen/rpc.ts';
 import { decodeLongList, encodeLongList } from './long-list.ts';
 
-function finish<Result>(slices: Generator<void, Result>): [Result, number] {
+function finish<Result>(slices: Computation<Result>): [Result, number] {
   for (let count = 1; ; count++) {
     const { done, value } = slices.next();
     if (done) return [value, count];

@@ -1,11 +1,11 @@
-import { cursor } from './wire/cursor.ts';
-import { readTag } from './wire/read-varint.ts';
-import { skipField } from './wire/skip.ts';
+import { knob } from '@quorate/ports';
+import { cursor, readTag, skipField } from '@quorate/protocol/wire';
+import type { Computation } from '@quorate/scheduler';
 
 // Protobuf appends the items of a repeated field wherever they occur, so a long list can be converted piece by piece.
 
 /** Items that are converted in about a millisecond. */
-const sliceItems = 5_000;
+const sliceItems = knob('listItemsPerSlice', 5_000, 1);
 
 interface MessageType<Message> {
   create(fields: Partial<Message>): Message;
@@ -18,12 +18,12 @@ export function* encodeLongList<Field extends string, Message extends Record<Fie
   type: MessageType<Message>,
   message: Message,
   field: Field,
-): Generator<undefined, Uint8Array[]> {
+): Computation<Uint8Array[]> {
   const items = message[field];
-  const parts = [type.encode({ ...message, [field]: items.slice(0, sliceItems) })];
-  for (let start = sliceItems; start < items.length; start += sliceItems) {
+  const parts = [type.encode({ ...message, [field]: items.slice(0, sliceItems.max) })];
+  for (let start = sliceItems.max; start < items.length; start += sliceItems.max) {
     yield;
-    parts.push(type.encode(type.create({ [field]: items.slice(start, start + sliceItems) } as Partial<Message>)));
+    parts.push(type.encode(type.create({ [field]: items.slice(start, start + sliceItems.max) } as Partial<Message>)));
   }
   return parts;
 }
@@ -33,7 +33,7 @@ export function* decodeLongList<Field extends string, Message extends Record<Fie
   type: MessageType<Message>,
   bytes: Uint8Array,
   field: Field,
-): Generator<undefined, Message> {
+): Computation<Message> {
   let end = sliceEnd(bytes, 0);
   const message = type.decode(bytes.subarray(0, end));
   while (end < bytes.length) {
@@ -47,7 +47,7 @@ export function* decodeLongList<Field extends string, Message extends Record<Fie
 
 function sliceEnd(bytes: Uint8Array, start: number): number {
   let position = start;
-  for (let count = 0; count < sliceItems && position < bytes.length; count++) {
+  for (let count = 0; count < sliceItems.max && position < bytes.length; count++) {
     const tag = readTag(bytes, position, bytes.length);
     position = skipField(bytes, cursor.position, bytes.length, tag);
   }
