@@ -18,9 +18,12 @@ const textOf = (path: string) => (fs.existsSync(path) ? fs.readFileSync(path, 'u
 const breaksOf = (kind: string) =>
   deliberateBreaks.map(({ name }) => name).filter((name) => name.includes(`: ${kind} `));
 
+const run = (words: string[], cwd = folder) =>
+  promisify(execFile)(process.execPath, words, { cwd, timeout: timeout / 2, maxBuffer: 2 ** 28 });
+
 /** Resolves with the output of a program that fails, and otherwise with undefined. */
 const failureOf = (words: string[], cwd = folder) =>
-  promisify(execFile)(process.execPath, words, { cwd, timeout: timeout / 2, maxBuffer: 2 ** 28 }).then(
+  run(words, cwd).then(
     () => undefined,
     ({ stdout, stderr }) => `${stdout}${stderr}`,
   );
@@ -70,12 +73,14 @@ it('the commands of its documents work', { timeout }, async () => {
   });
   const within = relative(inRepository('.'), folder);
   const main = ['--conditions=@quorate/source', inRepository('tools/documents/src/main.ts')];
-  const output =
-    changed.length === 0 ? undefined : await failureOf([...main, ...changed.map((file) => join(within, file))]);
-  const failed = [...(output ?? '').matchAll(/^FAILED: [^/]+\/[^/]+\/(\S+\.md).*?: (line \d+)?/gm)];
+  const words = [...main, ...changed.map((file) => join(within, file))];
+  const { stdout, stderr } = await run(words).catch((failure: { stdout: string; stderr: string }) => failure);
+  const failed = [...stdout.matchAll(/^FAILED: [^/]+\/[^/]+\/(\S+\.md).*?: (line \d+)?/gm)];
   const names = new Set(failed.map(([, file, line]) => `${file}: ${line}`));
-  expect([...names].sort(), output).toEqual(breaksOf('line').sort());
-  expect(output === undefined, output).toBe(names.size === 0);
+  expect([...names].sort(), stdout).toEqual(breaksOf('line').sort());
+  const hasRun = (file: string) => stdout.includes(`/${file}: as written`) || failed.some(([, name]) => name === file);
+  expect(changed.filter(hasRun), stdout + stderr).toEqual(changed);
+  console.log(stdout);
 });
 
 it('the examples of its READMEs compile, and those of the client and of raft run', { timeout }, async () => {
