@@ -21,7 +21,11 @@ export function remoteMembers(http: PeerHttp, turns: Turns): RemoteMembers {
   return {
     serverVersion: (urls) => client.serverVersion(urls, versionTimeoutMs),
     renewLease: (leaderUrls, id, timeoutMs = leaseTimeoutMs) => client.renewLease(leaderUrls(), id, timeoutMs),
-    renewLeases: (urls, ids, timeoutMs) => client.renewLeases(urls, ids, timeoutMs),
+    renewLeases: (urls, ids, timeoutMs) =>
+      client.renewLeases(urls, ids, timeoutMs).catch((error) => {
+        if (error instanceof PeerError && isLastingRefusal(error.proxyStatus)) return undefined;
+        throw error;
+      }),
     leaseTimeToLive: async (leaderUrls, id, withKeys, timeoutMs = leaseTimeoutMs, asker = undefined) => {
       const asked = LeaseTimeToLiveRequest.create({ id, keys: withKeys });
       const request = LeaseInternalRequest.create({ leaseTimeToLiveRequest: asked });
@@ -39,6 +43,10 @@ export function remoteMembers(http: PeerHttp, turns: Turns): RemoteMembers {
       }
     },
   };
+}
+
+function isLastingRefusal(status = 0): boolean {
+  return status < 500 && status >= 200 && status !== 408 && status !== 429;
 }
 
 /**

@@ -16,10 +16,17 @@ export class PeerError extends Error {
   override readonly name = 'PeerError';
   readonly code: PeerErrorCode;
   readonly status: number | undefined;
+  /** The status of a response that may have come from a proxy. It says nothing about the member. */
+  readonly proxyStatus: number | undefined;
 
-  constructor(code: PeerErrorCode, message: string, options?: ErrorOptions & { status?: number }) {
+  constructor(
+    code: PeerErrorCode,
+    message: string,
+    options?: ErrorOptions & { status?: number; proxyStatus?: number },
+  ) {
     super(message, options);
     this.code = code;
     this.status = options?.status;
+    this.proxyStatus = options?.proxyStatus;
   }
 }

@@ -9,7 +9,9 @@ const pageLengthMax = 500;
 /** The error for a response that a proxy may have made up. It has no `status`, so that nothing is concluded from it. */
 export function notFromMember(who: string, answer: PeerAnswer): PeerError {
   const text = textOf(answer).slice(0, pageLengthMax);
-  return new PeerError('unreachable', `${who} responded with ${answer.status}: ${text}`);
+  return new PeerError('unreachable', `${who} responded with ${answer.status}: ${text}`, {
+    proxyStatus: answer.status,
+  });
 }
 
 /**

@@ -55,6 +55,15 @@ it('a renewal whose callers have all given up is not sent', async () => {
   expect(requests.slice(192).map(({ ids }) => ids)).toEqual([[201n]]);
 });
 
+it('after a proxy has refused a batch, each renewal has a request of its own, as at etcd', async () => {
+  const { requests, renew, renewMany } = follower('batching');
+  const refused = renew(100);
+  requests[0]?.resolve(undefined as never);
+  expect(await refused).toBe('timeout');
+  renewMany(20);
+  expect(requests).toHaveLength(21);
+});
+
 it('no renewal waits for a former leader, or takes its late response', async () => {
   const { forwarder, requests, renew, renewMany } = follower('batching');
   const renewals = [...renewMany(20), renew(0)];

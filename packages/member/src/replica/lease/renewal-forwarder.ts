@@ -37,6 +37,7 @@ export class RenewalForwarder {
   /** These join the queue when the leader has responded about their lease. */
   readonly #held = new Map<bigint, Renewal>();
   #requests = 0;
+  #areBatchesRefused = false;
 
   constructor(options: RenewalForwarderOptions) {
     this.#options = options;
@@ -62,7 +63,7 @@ export class RenewalForwarder {
   }
 
   #sendWaiting(): void {
-    const isBatch = this.#options.takesBatches();
+    const isBatch = this.#options.takesBatches() && !this.#areBatchesRefused;
     const requestsMax = isBatch ? renewalBatches.max : limits.renewalsAtEtcd.max;
     while (this.#requests < requestsMax) {
       const ids = this.#take(isBatch ? leasesPerBatch.max : 1);
@@ -108,7 +109,11 @@ export class RenewalForwarder {
 
   async #ask(ids: readonly bigint[], isBatch: boolean): Promise<readonly RenewalOutcome[]> {
     const { remote, leaderUrls, attemptMs } = this.#options;
-    if (isBatch) return remote.renewLeases(leaderUrls(), ids, attemptMs);
-    return Promise.all(ids.map(async (id) => (await remote.renewLease(leaderUrls, id, attemptMs)) ?? 'not-found'));
+    if (!isBatch) {
+      return Promise.all(ids.map(async (id) => (await remote.renewLease(leaderUrls, id, attemptMs)) ?? 'not-found'));
+    }
+    const outcomes = await remote.renewLeases(leaderUrls(), ids, attemptMs);
+    if (!outcomes) this.#areBatchesRefused = true;
+    return outcomes ?? [];
   }
 }

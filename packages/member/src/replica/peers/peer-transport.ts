@@ -72,8 +72,15 @@ export interface RemoteMembers {
   serverVersion(urls: readonly string[]): Promise<string>;
   /** Asks the leader to renew a lease. Resolves with its TTL in seconds, or undefined if the lease does not exist. */
   renewLease(leaderUrls: () => readonly string[], id: bigint, timeoutMs?: number): Promise<number | undefined>;
-  /** Renews many leases in one request, at a leader that runs Quorate. The outcomes are in the same order. */
-  renewLeases(urls: readonly string[], ids: readonly bigint[], timeoutMs: number): Promise<readonly RenewalOutcome[]>;
+  /**
+   * Renews many leases in one request, at a leader that runs Quorate. The outcomes are in the same order. Resolves with
+   * undefined if a proxy refuses the route, as one does that only allows etcd's.
+   */
+  renewLeases(
+    urls: readonly string[],
+    ids: readonly bigint[],
+    timeoutMs: number,
+  ): Promise<readonly RenewalOutcome[] | undefined>;
   /** Asks the leader about a lease; undefined if the lease does not exist. */
   leaseTimeToLive(
     leaderUrls: () => readonly string[],

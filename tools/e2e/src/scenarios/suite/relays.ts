@@ -31,6 +31,8 @@ export class HttpProxy {
   url = '';
   /** Requests that it has responded to by itself since the last `respond`. */
   refusals = 0;
+  /** It gives 403 for this path. */
+  forbidden: string | undefined;
   readonly #responses = new Set<ServerResponse>();
   #status: number | undefined;
 
@@ -48,9 +50,10 @@ export class HttpProxy {
   }
 
   #serve(target: string, asked: IncomingMessage, response: ServerResponse): void {
-    if (this.#status !== undefined) {
+    const status = asked.url === this.forbidden ? 403 : this.#status;
+    if (status !== undefined) {
       this.refusals++;
-      response.writeHead(this.#status).end(this.#status === 404 ? '404 page not found\n' : '');
+      response.writeHead(status).end(status === 404 ? '404 page not found\n' : '');
       return;
     }
     const onward = request(`${target}${asked.url}`, { method: asked.method, headers: asked.headers }, (answer) => {

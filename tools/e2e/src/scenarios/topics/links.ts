@@ -54,6 +54,11 @@ async function behindProxies(members: readonly MemberProcess[]): Promise<void> {
   const isAlive = (ttl: number | undefined) => Number(ttl) > 0;
   assert.ok((await Promise.all(ttls())).every(isAlive), 'the leader does not tell of the lease');
   const proxy = proxies[2] as HttpProxy;
+  proxy.forbidden = '/leases/batch';
+  const renewed = await call<{ result?: { TTL?: string } }>(second, 'lease/keepalive', { ID });
+  assert.ok(isAlive(Number(renewed.result?.TTL)), "a proxy that only allows etcd's routes prevents renewals");
+  proxy.forbidden = undefined;
+
   const told: Promise<number | undefined>[] = [];
   for (const status of statuses) {
     proxy.respond(status);
