@@ -4,18 +4,18 @@ import { defineConfig, type Plugin } from 'vitest/config';
 
 const conditions = ['@quorate/source', 'node', 'import', 'default'];
 
-/** Set by `npm run mutate`: the source to test in place of a file. */
+/** Set by `npm run mutate`: the sources to test in place of the files. */
 const mutant = process.env.QUORATE_MUTANT && JSON.parse(process.env.QUORATE_MUTANT);
 
 const mutantPlugin: Plugin = {
   name: 'mutant',
   enforce: 'pre',
   // Vitest's cache knows a file by its text on the disk.
-  configureVitest: ({ defineCacheKeyGenerator }) => defineCacheKeyGenerator(({ id }) => id !== mutant.path && ''),
+  configureVitest: ({ defineCacheKeyGenerator }) => defineCacheKeyGenerator(({ id }) => !(id in mutant.sources) && ''),
   load(path) {
-    if (path !== mutant.path) return undefined;
+    if (!(path in mutant.sources)) return undefined;
     writeFileSync(mutant.loadedPath, '');
-    return mutant.source;
+    return mutant.sources[path];
   },
 };
 

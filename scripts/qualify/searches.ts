@@ -55,7 +55,7 @@ export const searches: readonly Search[] = [
     command(seed) {
       const folder = `packages/${mutated[seed % mutated.length]}`;
       const test = `--test 'node_modules/.bin/vitest run --bail=1 ${folder}/'`;
-      return `${run('mutate', `--count 5 ${test}`)(seed)} $(git ls-files '${folder}/*.ts')`;
+      return `${run('mutate', `random --count 5 ${test}`)(seed)} $(git ls-files '${folder}/*.ts')`;
     },
   },
 ];

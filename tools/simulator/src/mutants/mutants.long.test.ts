@@ -12,8 +12,8 @@ import { steeringMutants } from './steering-mutants.ts';
 const seedsMax = '40';
 
 /**
- * Bugs that their scenario detects within seconds. `npm run simulate:bugs` runs all of them. That takes most of an hour
- * on two cores, too long for every change.
+ * Bugs that their scenario detects within seconds. `npm run mutate -- simulator` runs all of them. That takes most of
+ * an hour on two cores, too long for every change.
  */
 const quickNames: ReadonlySet<string> = new Set([
   'acknowledge-before-sync',

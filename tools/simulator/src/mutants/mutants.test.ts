@@ -1,18 +1,15 @@
-import { readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { expect, it } from 'vitest';
 import { mutants } from './mutants.ts';
 import { mutationTable } from './mutation-table.ts';
+import { sourcesWith } from './plant.ts';
+import { raftMutants } from './raft-mutants.ts';
 
-it.for(mutants)('$name fits the source', ({ edits }) => {
-  for (const [file, own] of Map.groupBy(edits, (edit) => edit.file)) {
-    let source = readFileSync(new URL(`../../../../${file}`, import.meta.url), 'utf8');
-    for (const { find, replace } of own) {
-      expect(source.split(find), `${file} has it once`).toHaveLength(2);
-      source = source.replace(find, () => replace);
-    }
-    expect(() => stripTypeScriptTypes(source)).not.toThrow();
-  }
+const all = [...mutants, ...raftMutants.map((mutant) => ({ name: mutant.bug, edits: [mutant] }))];
+
+it.for(all)('$name fits the source', ({ edits }) => {
+  for (const { find, replace } of edits) expect(replace).not.toBe(find);
+  for (const source of Object.values(sourcesWith(edits))) expect(() => stripTypeScriptTypes(source)).not.toThrow();
 });
 
 it('the table of mutations is up to date', async () => {
@@ -20,6 +17,6 @@ it('the table of mutations is up to date', async () => {
 });
 
 it('names are used once, and every line says where its bug is known from', () => {
-  expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
+  expect(new Set(all.map(({ name }) => name)).size).toBe(all.length);
   expect(mutants.filter(({ known }) => known === '')).toEqual([]);
 });

@@ -10,7 +10,7 @@ export function mutationTable(mutants: readonly Mutant[]): string {
 
 Each of these ${mutants.length} bugs is injected into the source as it is loaded. Its scenario must then break a promise, and keep
 them all without the bug. [\`src/mutants\`](src/mutants) describes each bug, its scenario and the promise.
-\`npm run simulate:bugs\` runs every scenario, and \`vitest run mutants.test -u\` writes this file.
+\`npm run mutate -- simulator\` runs every scenario, and \`vitest run mutants.test -u\` writes this file.
 
 ## From etcd's history
 
