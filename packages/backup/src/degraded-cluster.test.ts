@@ -1,4 +1,5 @@
 import { SimulatedDisk } from '@quorate/ports/simulated';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
 import { PastPoints } from './restore/past-points.ts';
@@ -103,7 +104,12 @@ it('a restore does not fall back on the segments of a member that was replaced, 
 
 it('a reader is told that a point is unconfirmed, also on its next page', async () => {
   const { cluster, clock } = await started(undefined);
-  const scratch = { disk: new SimulatedDisk(), folder: '/restored', requireSpace() {} };
+  const scratch = {
+    disk: new SimulatedDisk(),
+    folder: '/restored',
+    requireSpace() {},
+    sharing: new Sharing({ clock }),
+  };
   const points = new PastPoints({ ...scratch, target: cluster.target, clusterId, compression: compressionNow, clock });
   for (let page = 0; page < 2; page++) {
     const reading = points.read({ revision: 5 }, async ({ isUnconfirmed }) => ({ isUnconfirmed }));

@@ -1,5 +1,6 @@
 import { silentLogger } from '@quorate/ports';
 import { SimulatedDisk } from '@quorate/ports/simulated';
+import { Sharing } from '@quorate/scheduler';
 import { describe, expect, it } from 'vitest';
 import { readCatalogs } from './catalog/catalog.ts';
 import { PastPoints } from './restore/past-points.ts';
@@ -100,7 +101,12 @@ describe('a member whose data differs', () => {
     for (const query of [{ point }, { revision }])
       await expect(right.restore(query)).rejects.toThrow('--allow-suspect');
     const reading = { target: right.target, clusterId, clock, compression: compressionNow, requireSpace() {} };
-    const points = new PastPoints({ ...reading, disk: new SimulatedDisk(), folder: '/past' });
+    const points = new PastPoints({
+      ...reading,
+      disk: new SimulatedDisk(),
+      folder: '/past',
+      sharing: new Sharing({ clock }),
+    });
     await expect(points.read({ point }, async () => {})).rejects.toThrow('some values may be wrong');
     right.target.onPut = () => 0;
     await clock.advance(minute);

@@ -11,7 +11,6 @@ import { type Layers, layersAgree } from './rules/layers-agree.ts';
 import { longTimerCalls } from './rules/long-timers.ts';
 import { oneAssembly } from './rules/one-assembly.ts';
 import { packageHygiene } from './rules/package-hygiene.ts';
-import { passedSharing } from './rules/passed-sharing.ts';
 import { rootScripts } from './rules/root-scripts.ts';
 import { sourceStyle } from './rules/source-style.ts';
 import { tracesOfMachines } from './rules/traces-of-machines.ts';
@@ -34,10 +33,6 @@ describe('in this repository', () => {
 
   it('timers whose delay may be longer than 24.8 days are set with a clock', () => {
     expect(longTimerCalls(repository)).toEqual([]);
-  });
-
-  it('all parts of the server use its scheduler and its budgets', () => {
-    expect(passedSharing(repository)).toEqual([]);
   });
 
   it('the server and the simulator get their members from one function', () => {

@@ -54,7 +54,7 @@ function pointsOf(
   };
   const compression = compressionNow;
   const options = { target: counting, clusterId, compression, disk, clock, folder: '/restored', requireSpace };
-  return { reads, points: new PastPoints({ ...options, ...(sharing && { sharing }) }) };
+  return { reads, points: new PastPoints({ ...options, sharing: sharing ?? new Sharing({ clock }) }) };
 }
 
 it('a recovery point stays open for further pages, and compacted ones can be read too', async () => {

@@ -34,7 +34,7 @@ export interface PastPointsOptions {
   /** Throws if the disk has too little space to go on. */
   readonly requireSpace: () => void;
   /** The member whose time and memory a restored database shares with clients. */
-  readonly sharing?: Sharing;
+  readonly sharing: Sharing;
   /** With it, the timelines of other clusters with the same id are left out. */
   readonly source?: BackupSource;
 }
@@ -139,7 +139,7 @@ export class PastPoints {
       isMemoryWanted = true;
       this.#closeWhenIdle(0);
     });
-    const memory = sharing?.clients.holdingOf(account);
+    const memory = sharing.clients.holdingOf(account);
     const restore = async (): Promise<void> => {
       await this.#close();
       await disk.removeTree(folder);
@@ -150,7 +150,6 @@ export class PastPoints {
         dropsHistory: true,
         dataDirectory: folder,
         onMemory: (bytes) => {
-          if (memory === undefined || sharing === undefined) return;
           if (bytes - memory.bytes > sharing.clients.freeBytes) throw new BackupError('target', tooManyKeys);
           memory.add(bytes - memory.bytes);
         },
@@ -161,7 +160,7 @@ export class PastPoints {
         },
       });
       // The keys stay in memory while the file is freed.
-      const close = () => opened.close(() => isMemoryWanted || this.#isStopped).finally(() => memory?.release());
+      const close = () => opened.close(() => isMemoryWanted || this.#isStopped).finally(() => memory.release());
       this.#opened = { ...opened, close };
       this.#closeWhenIdle();
       // The open file stays readable, and nothing remains if the process ends.
@@ -172,7 +171,7 @@ export class PastPoints {
       done: restore()
         .catch(async (error) => {
           this.#failure = error;
-          memory?.release();
+          memory.release();
           await disk.removeTree(folder).catch(() => {});
         })
         .finally(() => {

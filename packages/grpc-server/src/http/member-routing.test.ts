@@ -1,11 +1,13 @@
 import { once } from 'node:events';
 import { request as httpRequest, type IncomingMessage } from 'node:http';
+import { systemClock } from '@quorate/http2';
+import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { ClientListener } from '../listener/client-listener.ts';
 import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 import { type HttpHandler, readBody } from './http-message.ts';
-import { withMemberRouting } from './member-routing.ts';
+import { type MemberDirectory, withMemberRouting } from './member-routing.ts';
 
 const address = (port: number) => ({ host: '127.0.0.1', port });
 
@@ -30,7 +32,7 @@ function echo(name: string): HttpHandler {
 }
 
 async function startMember(name: string, served = echo(name)): Promise<AsyncDisposable> {
-  const handler = withMemberRouting(served, {
+  const members: MemberDirectory = {
     isHere: (memberId) => memberId === name,
     leaderId: () => 'b',
     originOf: (memberId) => {
@@ -38,8 +40,9 @@ async function startMember(name: string, served = echo(name)): Promise<AsyncDisp
       if (port === undefined) throw new RpcError(StatusCode.NotFound, `no member has the id ${memberId}`);
       return { url: `http://127.0.0.1:${port}` };
     },
-  });
-  const listener = new ClientListener({ http: handler });
+  };
+  const sharing = new Sharing({ clock: systemClock });
+  const listener = new ClientListener({ http: withMemberRouting(served, members, sharing), sharing });
   await listener.listen(address(ports[name] as number));
   return { [Symbol.asyncDispose]: () => listener.shutdown(0) };
 }

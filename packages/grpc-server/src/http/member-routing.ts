@@ -30,7 +30,7 @@ export interface MemberDirectory {
  * Lets a client that can reach one member talk to all of them. A request with the header `Quorate-Member: <id>` is
  * forwarded to that member. This also works for members that run etcd, which does not know the header.
  */
-export function withMemberRouting(handler: HttpHandler, members: MemberDirectory, sharing?: Sharing): HttpHandler {
+export function withMemberRouting(handler: HttpHandler, members: MemberDirectory, sharing: Sharing): HttpHandler {
   return async (request) => {
     const named = request.header(memberHeader)?.toLowerCase();
     const memberId = named === 'leader' ? members.leaderId?.() : named;
@@ -49,7 +49,7 @@ export function withMemberRouting(handler: HttpHandler, members: MemberDirectory
         // The path of a unix socket may contain characters that headers cannot.
         [clientHeader]: request.peer.address.replace(/[^\x20-\x7e]/g, '?'),
       };
-      return await forwardRequest(request, origin, headers, sharing?.forwarded);
+      return await forwardRequest(request, origin, headers, sharing.forwarded);
     } catch (error) {
       if (isRpcError(error)) return refusal(error.code, error.message);
       if (!(error instanceof ForwardError)) throw error;

@@ -72,6 +72,7 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     clock,
     random,
     disk,
+    sharing,
     measures,
     logger: machine.log.named('member/member.ts'),
     remote: network.remote,
@@ -103,7 +104,7 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     onOpening: (bootstrap) => machine.hooks?.onOpening?.({ ...options, bootstrap }),
   };
   const ended = Promise.withResolvers<MemberEnd>();
-  const member = await Member.open({ ...options, sharing, joiner, signal }, ended.resolve);
+  const member = await Member.open({ ...options, joiner, signal }, ended.resolve);
   if (settings.autoReplace && !settings.forceNewCluster) await leaveMarkers(start, member);
   const isReachable = (id: bigint) => transport?.activeSinceMs(id) !== undefined;
   const runsEtcd = (id: bigint) => transport?.entryKindsOf(id) === 'etcd';

@@ -164,7 +164,7 @@ function walOptions(options: BootOptions, directory: string): WalOptions {
     clock: options.clock,
     // The memory can change. A single request may be larger than any limit.
     get pendingBytesMax() {
-      return bytesAllowed(limits.walBacklog, options.sharing?.processBytes ?? Infinity) + 2 * options.requestBytesMax;
+      return bytesAllowed(limits.walBacklog, options.sharing.processBytes) + 2 * options.requestBytesMax;
     },
     ...(options.failpoints ? { failpoints: options.failpoints } : {}),
     ...(options.walSegmentBytes ? { segmentBytes: options.walSegmentBytes } : {}),

@@ -2,7 +2,7 @@ import { type CopyOptions, Database, type DatabaseCopy, type DefragmentResult, t
 import { Backend, RestoredKeys, Store, WatchHub } from '@quorate/mvcc-store';
 import type { Disk } from '@quorate/ports';
 import type { ConfState } from '@quorate/protocol';
-import { limits, Sharing } from '@quorate/scheduler';
+import { limits } from '@quorate/scheduler';
 import type { KnownMembers, PublishedAttributes } from '@quorate/snapshot/cluster';
 import { AlarmRegistry } from './alarm-registry.ts';
 import type { SignedTokens } from './auth/caller.ts';
@@ -138,11 +138,12 @@ export class MemberState {
     const consistentIndex = new ConsistentIndex();
     const backend = openBackend(database, consistentIndex, options, delegate);
     consistentIndex.restore(backend);
-    const { clock, sharing = new Sharing({ clock }) } = options;
+    const { clock, sharing } = options;
     const leases = await Lessor.read(backend, minTtlSeconds(options), sharing);
     const lessorOptions: LessorOptions = {
       backend,
       clock,
+      sharing,
       minTtlSeconds: minTtlSeconds(options),
       ...(options.leaseCheckpointSeconds ? { checkpointIntervalSeconds: options.leaseCheckpointSeconds } : {}),
       onExpired: (ids) => delegate.expired(ids),
@@ -150,11 +151,12 @@ export class MemberState {
       usesCheckpoints: () => delegate.usesCheckpoints?.() ?? true,
       ...(options.failpoints ? { failpoints: options.failpoints } : {}),
     };
-    const lessor = new Lessor({ ...lessorOptions, sharing }, leases);
+    const lessor = new Lessor(lessorOptions, leases);
     const { compactionBatchMax, compactionPauseMs, deletionBatchMax, failpoints } = options;
     const storeOptions = {
       backend,
       clock,
+      sharing,
       logger: options.logger,
       leases: lessor,
       valueCacheBytesMax: sharing.bytesMax(limits.valueCache),
@@ -164,7 +166,7 @@ export class MemberState {
       ...(compactionPauseMs ? { compactionPauseMs } : {}),
       ...(deletionBatchMax ? { deletionBatchMax } : {}),
     };
-    const store = await Store.open({ ...storeOptions, sharing }, restored);
+    const store = await Store.open(storeOptions, restored);
     try {
       return new MemberState(options, delegate, { backend, consistentIndex, lessor, store, damage });
     } catch (error) {

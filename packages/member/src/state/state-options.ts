@@ -23,8 +23,8 @@ export interface StateOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly disk: Disk;
-  /** How the member shares its time, memory and places. Default: with nobody else in the process. */
-  readonly sharing?: Sharing;
+  /** How the member shares its time, memory and places. */
+  readonly sharing: Sharing;
   readonly logger: Logger;
   readonly auth: AuthOptions;
   /** Filled in by the member, for the caller to read. */

@@ -4,6 +4,7 @@ import type { Passwords } from '../state/auth/caller.ts';
 import { silentLogger } from '@quorate/ports';
 import { DeleteRangeRequest, KeyValue, LeaseGrantRequest, PutRequest, RangeRequest } from '@quorate/protocol';
 import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
+import { Sharing } from '@quorate/scheduler';
 import { Member } from '../assembly/member.ts';
 import type { MemberEnd } from '../replica/lifecycle.ts';
 import { MemberMeasures } from '../state/member-measures.ts';
@@ -187,6 +188,7 @@ export class TestCluster {
       clock: this.clock,
       random: this.#random.fork(`member ${id}`),
       disk,
+      sharing: new Sharing({ clock: this.clock }),
       lostMemberIds,
       logger: silentLogger,
       createTransport: () => this.network.transport(id),

@@ -1,8 +1,8 @@
 import type { Leaf, OpeningScan } from '@quorate/bbolt';
 import { crc32c } from '@quorate/crc32c';
-import { type Clock, recoveryAdvice } from '@quorate/ports';
+import { recoveryAdvice } from '@quorate/ports';
 import { isRevisionKey, mainOf, revisionKeyBytes, startRevisionMax, subOf } from '@quorate/protocol/conventions';
-import { type Pace, Turns } from '@quorate/scheduler';
+import type { Pace } from '@quorate/scheduler';
 import type { Backend } from '../backend/backend.ts';
 import { RecordCounts } from '../history/record-counts.ts';
 import { RecordReader, undecodable } from '../history/record-reader.ts';
@@ -30,7 +30,7 @@ export class RestoredKeys implements OpeningScan {
   readonly #builder = new IndexBuilder();
 
   /** Reads a database that is already open. Other work goes on meanwhile. */
-  static async scan(backend: Backend, clock: Clock, pace: Pace = new Turns(clock).pace()): Promise<RestoredKeys> {
+  static async scan(backend: Backend, pace: Pace): Promise<RestoredKeys> {
     const restored = new RestoredKeys();
     using transaction = await backend.beginRead();
     for await (const leaves of transaction.scan(restored.bucket)) {
@@ -60,7 +60,7 @@ export class RestoredKeys implements OpeningScan {
   }
 
   /** Returns the index of all keys, which takes many turns. Call it once, when everything has been read. */
-  buildIndex(clock: Clock, pace: Pace = new Turns(clock).pace()): Promise<TreeIndex> {
+  buildIndex(pace: Pace): Promise<TreeIndex> {
     return pace.run(this.#builder.build());
   }
 

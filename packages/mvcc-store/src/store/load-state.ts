@@ -24,7 +24,7 @@ const attachedPerSlice = knob('attachedPerSlice', 300, 1);
  */
 export async function loadIndex(options: StoreOptions, restored: RestoredKeys, pace: Pace): Promise<TreeIndex> {
   checkRevision(restored.revision);
-  const index = await restored.buildIndex(options.clock, pace);
+  const index = await restored.buildIndex(pace);
   if (options.meteredPrefixes?.length) await pace.run(PrefixMeters.attach(index, options.meteredPrefixes));
   await pace.run(attachKeys(options, restored));
   return index;

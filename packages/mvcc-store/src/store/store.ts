@@ -94,7 +94,7 @@ export class Store {
   static async open(options: StoreOptions, restored?: RestoredKeys): Promise<Store> {
     const { backend, clock, sharing = new Sharing({ clock }) } = options;
     const pace = sharing.turns.pace();
-    const keys = restored ?? (await RestoredKeys.scan(backend, clock, pace));
+    const keys = restored ?? (await RestoredKeys.scan(backend, pace));
     return new Store(options, sharing, keys, await loadIndex(options, keys, pace));
   }
 
@@ -284,7 +284,7 @@ export class Store {
    */
   async restore(backend: Backend, restored?: RestoredKeys): Promise<void> {
     const pace = this.sharing.turns.pace();
-    const keys = restored ?? (await RestoredKeys.scan(backend, this.#options.clock, pace));
+    const keys = restored ?? (await RestoredKeys.scan(backend, pace));
     const index = await loadIndex(this.#options, keys, pace);
     const [oldState, oldCompactor] = [this.#state, this.#compactor];
     const options = { ...this.#options, backend };

@@ -3,6 +3,7 @@ import { bootMember } from '@quorate/member';
 import { silentLogger } from '@quorate/ports';
 import { type SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import type { Entry, HardState } from '@quorate/protocol';
+import { Sharing } from '@quorate/scheduler';
 import { outcome } from './backup-check.ts';
 import type { LogPosition } from './raft-safety.ts';
 import { contentOf } from './restored-content.ts';
@@ -33,10 +34,11 @@ export async function recoverDisk(
   inspect?: (state: Member['state']) => void,
 ): Promise<RecoveredDisk> {
   const clock = new VirtualClock();
-  const { sharing: _sharing, repair: _repair, failpoints: _failpoints, ...options } = usual;
+  const { repair: _repair, failpoints: _failpoints, ...options } = usual;
   const failure = Promise.withResolvers<never>();
   const delegate = { expired() {}, checkpoint: async () => {}, fail: failure.reject };
-  const booting = bootMember({ ...options, disk, clock, logger: silentLogger }, delegate);
+  const sharing = new Sharing({ clock });
+  const booting = bootMember({ ...options, disk, clock, sharing, logger: silentLogger }, delegate);
   const { log, state, storage, isRestart, recovery } = await outcome(Promise.race([booting, failure.promise]), clock);
   const [first, index] = [storage.firstIndex(), storage.lastIndex()];
   const recovered = {

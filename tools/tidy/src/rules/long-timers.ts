@@ -53,7 +53,7 @@ function timerCalls(code: string): TimerCall[] {
 }
 
 /** The arguments of the call whose opening bracket ends at `start`. */
-export function splitArguments(code: string, start: number): string[] {
+function splitArguments(code: string, start: number): string[] {
   const parts: string[] = [];
   let depth = 0;
   let from = start;

@@ -8,7 +8,6 @@ import { layersAgree } from './layers-agree.ts';
 import { longTimerCalls } from './long-timers.ts';
 import { oneAssembly } from './one-assembly.ts';
 import { packageHygiene } from './package-hygiene.ts';
-import { passedSharing } from './passed-sharing.ts';
 import { rootScripts } from './root-scripts.ts';
 import { sourceStyle } from './source-style.ts';
 import { tracesOfMachines } from './traces-of-machines.ts';
@@ -290,10 +289,4 @@ it('generated files are compared with their generator', () => {
     'gen/new.ts:0',
     'gen/old.ts:0',
   ]);
-});
-
-it('a part of the server that is not given the scheduler is found', () => {
-  const code = 'Store.open({ backend, sharing });\nStore.open({ backend });\nnew Turns(clock);\n';
-  const repository = inventRepository({ 'apps/server/src/a.ts': code, 'apps/ctl/src/a.ts': code });
-  expect(places(passedSharing(repository))).toEqual(['apps/server/src/a.ts:3', 'apps/server/src/a.ts:2']);
 });

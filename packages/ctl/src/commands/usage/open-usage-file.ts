@@ -7,6 +7,7 @@ import { assert } from '@quorate/ports';
 import type { UsageRequest, UsageResponse } from '@quorate/protocol';
 import { KeyValue } from '@quorate/protocol';
 import { readCompactMarks, revisionKey } from '@quorate/protocol/conventions';
+import { Turns } from '@quorate/scheduler';
 import { CtlError, exitCode } from '../../ctl-error.ts';
 import { systemReason } from '../../text/system-reason.ts';
 import { databasePath } from '../database/open-database.ts';
@@ -33,7 +34,7 @@ export async function openUsageFile(given: string): Promise<IndexedFile> {
     if (error?.code !== 'locked') throw error;
     throw new CtlError(exitCode.error, `${path} is in use by a running member`, 'Ask the member: leave out --file.');
   });
-  const index = await restored.buildIndex(new NodeClock());
+  const index = await restored.buildIndex(new Turns(new NodeClock()).pace());
   const { entries } = index;
   using transaction = database.beginRead();
   const { finished = 0 } = readCompactMarks(transaction);

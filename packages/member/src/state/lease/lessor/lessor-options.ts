@@ -12,8 +12,8 @@ export interface Checkpoint {
 export interface LessorOptions {
   readonly backend: Backend;
   readonly clock: Clock;
-  /** What the leases share with the rest of the member. Default: they share with nobody. */
-  readonly sharing?: Sharing;
+  /** What the leases share with the rest of the member. */
+  readonly sharing: Sharing;
   /** Minimum TTL in seconds, whatever a client requests: 1.5 election timeouts. */
   readonly minTtlSeconds: number;
   /** How often the remaining time of a lease is replicated, in seconds. Default: 300. */

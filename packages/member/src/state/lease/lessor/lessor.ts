@@ -1,7 +1,14 @@
 import type { Backend, LeaseKeeper } from '@quorate/mvcc-store';
 import { ShardedMap } from '@quorate/mvcc-store/structures';
 import { type Clock, exponentialBounds, type Failpoints, Histogram, knob, Listeners, mark } from '@quorate/ports';
-import { type Account, allAtOnce, type Computation, type HeldBytes, Sharing, type Slices } from '@quorate/scheduler';
+import {
+  type Account,
+  allAtOnce,
+  type Computation,
+  type HeldBytes,
+  type Sharing,
+  type Slices,
+} from '@quorate/scheduler';
 import { LeaseError } from '../lease-error.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { deadlineSpreader, Expiry } from './expiry.ts';
@@ -65,7 +72,7 @@ export class Lessor implements LeaseKeeper {
     this.minTtlSeconds = minTtlSeconds;
     this.#expiry = new Expiry(clock, minTtlSeconds * 1000, options.onExpired);
     this.#checkpoints = new Checkpoints(checkpointIntervalSeconds, options);
-    this.#sharing = options.sharing ?? new Sharing({ clock });
+    this.#sharing = options.sharing;
     this.#backend = options.backend;
     this.#leases = (stored as LeaseTable).byId;
     this.#digest = stored.digest;

@@ -1,6 +1,7 @@
 import { Database } from '@quorate/bbolt';
 import { Backend } from '@quorate/mvcc-store';
 import { VirtualClock } from '@quorate/ports/simulated';
+import { Sharing } from '@quorate/scheduler';
 import { Lessor } from '../lessor/lessor.ts';
 import type { Checkpoint, LessorOptions } from '../lessor/lessor-options.ts';
 
@@ -33,6 +34,7 @@ export function openLessor(options: Partial<LessorOptions> = {}, clock = new Vir
   const lessor = new Lessor({
     backend,
     clock,
+    sharing: new Sharing({ clock }),
     minTtlSeconds: 2,
     onExpired: (ids) => {
       expired.push(`${clock.monotonicMs()}: ${ids.join(' ')}`);
