@@ -15,7 +15,7 @@ it('the thread of the log writes bytes of any size to their places, also many at
   await Promise.all([
     file.writeAll(parts, 0),
     file.write(whole, whole.length),
-    file.writeDurably?.(parts, 2 * whole.length),
+    file.writeDurably(parts, 2 * whole.length),
   ]);
   await file.truncate(3 * whole.length - 1);
   await file.sync();
@@ -23,7 +23,7 @@ it('the thread of the log writes bytes of any size to their places, also many at
   await disk.urgent.syncDirectory(folder);
   await file.close();
   expect(readFileSync(`${folder}/log`).equals(Buffer.concat([whole, whole, whole.subarray(0, -1)]))).toBe(true);
-  expect(await disk.urgent.birthOf?.(`${folder}/log`)).toBe(await disk.birthOf(`${folder}/log`));
+  expect(await disk.urgent.birthOf(`${folder}/log`)).toBe(await disk.birthOf(`${folder}/log`));
 });
 
 it('its errors are those of the pool', async () => {

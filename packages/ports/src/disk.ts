@@ -31,16 +31,16 @@ export interface DiskFile {
   /** The same, synchronously. For reads that the operating system's page cache can serve in microseconds. */
   readNow(target: Uint8Array, position: number): number;
   /** Whether `readNow` had to wait for the medium lately, so that `read` is better for whatever else goes on. */
-  readonly isSlow?: boolean;
+  readonly isSlow: boolean;
   /** Writes all of `source` at `position`, extending the file if needed. */
   write(source: Uint8Array, position: number): Promise<void>;
   /** Writes all of `sources`, one after the other, from `position` on, in as few system calls as possible. */
   writeAll(sources: readonly Uint8Array[], position: number): Promise<void>;
   /**
    * Like `writeAll`, but resolves only when these bytes and the file's size are durable. Earlier writes still need a
-   * `sync`. A disk without this method gets a `writeAll` and a `sync` instead.
+   * `sync`.
    */
-  writeDurably?(sources: readonly Uint8Array[], position: number): Promise<void>;
+  writeDurably(sources: readonly Uint8Array[], position: number): Promise<void>;
   /** Sets the size; bytes added are zero. */
   truncate(size: number): Promise<void>;
   /** Whether the file has no name left, not even a hard link, so that closing it frees its space. */
@@ -85,7 +85,7 @@ export interface Disk {
    * When a file was created; undefined if the file system does not record that. A rename keeps it, and a copy has its
    * own. Only equality has a meaning.
    */
-  birthOf?(path: string): Promise<bigint | undefined>;
+  birthOf(path: string): Promise<bigint | undefined>;
   /** Whether the last change of a file was not a write. Programs that restore a file set its times afterwards. */
   wasRetouched?(path: string): Promise<boolean>;
   /** Creates a directory and any missing parents, with mode 0700. Does nothing if it exists. */

@@ -85,17 +85,6 @@ describe('an opened log', () => {
     await opened.wal.close();
   });
 
-  it('is durable on a disk that has no `writeDurably`', async () => {
-    const { open } = disk;
-    disk.open = async (path, mode) => Object.assign(await open.call(disk, path, mode), { writeDurably: undefined });
-    const wal = await create();
-    await wal.append(state(1, 7n, 0), someEntries(3, 0, 1));
-    disk.crash('none');
-    const opened = await openAll(disk, segmentBytes);
-    expect(opened.entries).toEqual(someEntries(3, 0, 1));
-    await opened.wal.close();
-  });
-
   it('has on the disk what it has read, also if that was only in the cache after a failed sync', async () => {
     const wal = await create();
     await wal.append(state(1, 7n, 0), someEntries(1, 0, 1));

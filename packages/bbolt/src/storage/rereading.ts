@@ -11,7 +11,7 @@ export function rereading(file: DiskFile): DiskFile & { path: string } {
   return {
     path: file.path,
     get isSlow() {
-      return file.isSlow === true;
+      return file.isSlow;
     },
     async read(target, position) {
       for (let attempt = 1; ; attempt++) {
@@ -36,6 +36,7 @@ export function rereading(file: DiskFile): DiskFile & { path: string } {
     isOnlyOpenHere: async () => (await file.isOnlyOpenHere?.()) === true,
     write: (source, position) => file.write(source, position),
     writeAll: (sources, position) => file.writeAll(sources, position),
+    writeDurably: (sources, position) => file.writeDurably(sources, position),
     truncate: (size) => file.truncate(size),
     sync: () => file.sync(),
     lock: () => file.lock(),

@@ -188,8 +188,10 @@ function withoutSyncs<Target extends Pick<Disk, 'open' | 'urgent'>>(disk: Target
         return typeof value === 'function' ? value.bind(target) : value;
       },
     });
-  const open: Disk['open'] = async (path, mode) =>
-    replacing(await disk.open(path, mode), { sync: async () => {}, writeDurably: undefined });
+  const open: Disk['open'] = async (path, mode) => {
+    const file = await disk.open(path, mode);
+    return replacing(file, { sync: async () => {}, writeDurably: file.writeAll });
+  };
   return replacing(disk, { open, urgent: disk.urgent && withoutSyncs(disk.urgent) } as Record<keyof Target, unknown>);
 }
 

@@ -58,10 +58,9 @@ export class SegmentFiles {
     this.#syncedEnd.logIsBusy();
     try {
       const sources = ahead.length > 0 ? [bytes, ahead] : [bytes];
-      if (durably && this.#tail.writeDurably) await this.#tail.writeDurably(sources, this.#offset);
+      if (durably) await this.#tail.writeDurably(sources, this.#offset);
       else if (ahead.length > 0) await this.#tail.writeAll(sources, this.#offset);
       else await this.#tail.write(bytes, this.#offset);
-      if (durably && !this.#tail.writeDurably) await this.#tail.sync();
     } catch (error) {
       await this.#takeBack();
       throw error;

@@ -59,7 +59,7 @@ export type Provenance =
 export async function provenanceOf(disk: Disk, directory: string, end: SyncedEnd | undefined): Promise<Provenance> {
   const path = `${directory}/${syncedEndName}`;
   if (end === undefined) return 'missing';
-  if (end.birth && ((await disk.birthOf?.(path)) ?? end.birth) !== end.birth) return 'copied';
+  if (end.birth && ((await disk.birthOf(path)) ?? end.birth) !== end.birth) return 'copied';
   return (await disk.wasRetouched?.(path)) ? 'retouched' : 'own';
 }
 
@@ -180,7 +180,7 @@ export class SyncedEndWriter {
     const file = await this.#urgent.open(this.#path, 'create');
     try {
       // Without a clock, this is a tool that prepares a log, which may then be copied to its member.
-      return { file, birth: (this.#clock && (await this.#urgent.birthOf?.(this.#path))) ?? 0n };
+      return { file, birth: (this.#clock && (await this.#urgent.birthOf(this.#path))) ?? 0n };
     } catch (error) {
       await file.close();
       throw error;

@@ -123,7 +123,6 @@ export class MemberRoutes {
   }
 
   async renewLeases(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    if (!this.#requests.renewLeases) throw new PeerRequestError(404, '404 page not found');
     const body = await leaseBody(request);
     const outcomes = await this.#requests.renewLeases(decoded(() => decodeIntegers(body)));
     response.writeHead(200).end(encodeOutcomes(outcomes));

@@ -58,7 +58,7 @@ export interface PeerRequests {
   /** Resolves with undefined if there is no such lease. */
   renewLease(request: LeaseKeepAliveRequest): Promise<LeaseKeepAliveResponse | undefined>;
   /** Renews many leases, and resolves with the outcomes in the same order. Not in etcd. */
-  renewLeases?(ids: readonly bigint[]): Promise<readonly RenewalOutcome[]>;
+  renewLeases(ids: readonly bigint[]): Promise<readonly RenewalOutcome[]>;
   /** Resolves with undefined if there is no such lease. */
   leaseTimeToLive(request: LeaseInternalRequest, asker?: LeaseAsker): Promise<LeaseAnswer | undefined>;
   /** Whether a downgrade of the cluster is in progress. */

@@ -82,15 +82,15 @@ export const diskChecks: readonly DiskCheck[] = [
     name: 'writes durably at any position, also beyond the end',
     async run(disk, directory) {
       const file = await disk.open(`${directory}/f`, 'create');
-      await file.writeDurably?.([Uint8Array.of(1, 2), Uint8Array.of(3)], 0);
-      await file.writeDurably?.([Uint8Array.of(4, 5)], 2);
+      await file.writeDurably([Uint8Array.of(1, 2), Uint8Array.of(3)], 0);
+      await file.writeDurably([Uint8Array.of(4, 5)], 2);
       await disk.rename(`${directory}/f`, `${directory}/g`);
-      await file.writeDurably?.([Uint8Array.of(6)], 6);
+      await file.writeDurably([Uint8Array.of(6)], 6);
       const bytes = new Uint8Array(7);
       assert.equal(await file.read(bytes, 0), 7);
       assert.deepEqual([...bytes], [1, 2, 4, 5, 0, 0, 6]);
       await file.close();
-      await assert.rejects(async () => file.writeDurably?.([Uint8Array.of(1)], 0), { code: 'io' });
+      await assert.rejects(async () => file.writeDurably([Uint8Array.of(1)], 0), { code: 'io' });
     },
   },
   {

@@ -253,7 +253,7 @@ describe('unsynced data', () => {
     const disk = await withFile('old');
     const file = await disk.open('/d/f', 'read-write');
     await file.write(text('new'), 0);
-    await file.writeDurably?.([text('end')], 1024);
+    await file.writeDurably([text('end')], 1024);
     disk.crash('none');
     expect(words(disk.contents('/d/f'))?.replaceAll('\0', '')).toBe('oldend');
   });
