@@ -1,5 +1,5 @@
 export type { Machine, Network, Peers, Services } from './assembly/machine.ts';
-export { Member } from './assembly/member.ts';
+export type { Member } from './assembly/member.ts';
 export type { MemberSettings } from './assembly/member-settings.ts';
 export { type RunningMember, runMember } from './assembly/run-member.ts';
 export { bootMember } from './boot/boot-member.ts';

@@ -10,7 +10,6 @@ import {
   TxnRequest,
 } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
-import { Member } from './assembly/member.ts';
 import { memberOf, TestCluster } from './testdata/test-cluster.ts';
 
 describe('a lone member', () => {
@@ -27,21 +26,6 @@ describe('a lone member', () => {
     expect(only.member.state.store.revision).toBe(3);
     expect(only.member.state.membership.get(1n)?.name).toBe('m1');
     await only.stop();
-  });
-
-  it('needs neither `auth` nor `measures`', async () => {
-    const cluster = new TestCluster(1);
-    const [only] = cluster.members;
-    if (!only) throw new Error('no member');
-    const { auth: _, measures: __, ...options } = cluster.optionsOf(only);
-    const member = await cluster.finish(Member.open(options, () => {}));
-    member.start();
-    await cluster.clock.runUntil(() => member.leadership.isLeader, 5000);
-    const request = PutRequest.create({ key: Buffer.from('a') });
-    expect(await cluster.finish(member.propose('put', request, PutRequest.encode(request)))).toMatchObject({
-      revision: 2,
-    });
-    await cluster.finish(member.stop());
   });
 
   it('has deleted all keys of a range or none, whenever it is killed', async () => {

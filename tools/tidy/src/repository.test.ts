@@ -9,7 +9,6 @@ import { generatedCode } from './rules/generated-code.ts';
 import { internalPackages } from './rules/internal-packages.ts';
 import { type Layers, layersAgree } from './rules/layers-agree.ts';
 import { longTimerCalls } from './rules/long-timers.ts';
-import { oneAssembly } from './rules/one-assembly.ts';
 import { packageHygiene } from './rules/package-hygiene.ts';
 import { rootScripts } from './rules/root-scripts.ts';
 import { sourceStyle } from './rules/source-style.ts';
@@ -33,10 +32,6 @@ describe('in this repository', () => {
 
   it('timers whose delay may be longer than 24.8 days are set with a clock', () => {
     expect(longTimerCalls(repository)).toEqual([]);
-  });
-
-  it('the server and the simulator get their members from one function', () => {
-    expect(oneAssembly(repository)).toEqual([]);
   });
 
   it('the layer table and the manifests agree', async () => {

@@ -47,7 +47,7 @@ export class MemberTracing {
     return tracedTransport(transport, this.#steps, this.#clock);
   }
 
-  log(measures: MemberMeasures): NonNullable<MemberOptions['wrapLog']> {
+  log(measures: MemberMeasures): MemberOptions['wrapLog'] {
     return (log) => tracedLog(log, this.#steps, measures, this.#clock);
   }
 

@@ -6,10 +6,11 @@ import type { BackupSettings } from '../tasks/member-backups.ts';
 /** The options that come from the machine, or that the member derives. */
 type Derived =
   | ('clock' | 'random' | 'disk' | 'logger' | 'failpoints' | 'onApplied' | 'onLeaderChanged')
-  | ('createTransport' | 'remote' | 'wrapLog' | 'sharing' | 'measures' | 'bootstrap' | 'joiner' | 'repair' | 'signal');
+  | ('createTransport' | 'remote' | 'wrapLog' | 'sharing' | 'measures' | 'bootstrap' | 'joiner' | 'repair' | 'signal')
+  | ('membersOf' | 'digestsOf' | 'positionsOf' | 'freeLogBytes');
 
 /** Everything that an operator decides about a member. Any combination is valid. */
-export interface MemberSettings extends Omit<MemberOptions, Derived> {
+export interface MemberSettings extends Omit<MemberOptions, Derived | 'scrubBytesPerSecond'> {
   /** `--initial-advertise-peer-urls` */
   readonly peerUrls: readonly string[];
   readonly initialCluster: InitialCluster;
@@ -31,6 +32,8 @@ export interface MemberSettings extends Omit<MemberOptions, Derived> {
   readonly backup?: BackupSettings | undefined;
   /** The least that an automatic defragmentation must free, in bytes. For tests, whose databases are small. */
   readonly autoDefragGainBytesMin?: number;
+  /** Replaces the usual speed of scrubbing. For tests. */
+  readonly scrubBytesPerSecond?: number;
   /** Repairs within 24 hours. For tests, which damage a disk more often than an operator would accept. */
   readonly repairsMax?: number;
 }

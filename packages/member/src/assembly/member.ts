@@ -1,75 +1,47 @@
 import { AlarmType } from '@quorate/protocol';
-import type { ClusterMember } from '@quorate/snapshot/cluster';
 import { bootMember } from '../boot/boot-member.ts';
 import type { BootedMember } from '../boot/open-state.ts';
-import { Lifecycle, type MemberEnd } from '../replica/lifecycle.ts';
+import { Lifecycle, type MemberEnd, type Task } from '../replica/lifecycle.ts';
 import type { MemberOptions } from '../replica/member-options.ts';
 import { Replica } from '../replica/replica.ts';
 import { type ReplicaParts, replicaParts } from '../replica/replica-parts.ts';
+import { hasRun } from '../state/cluster/successor.ts';
 import { MemberError } from '../state/member-error.ts';
-import { MemberMeasures } from '../state/member-measures.ts';
-import type { AuthOptions } from '../state/state-options.ts';
+import type { PeerUrlUpdate } from '../tasks/before-serving/peer-url-update.ts';
 import { DamageResponse } from '../tasks/repair/damage-response.ts';
 import { Scrubber } from '../tasks/repair/scrubber.ts';
 import { Replacements } from '../tasks/replacement/replacements.ts';
 import { SelfPromotion } from '../tasks/replacement/self-promotion.ts';
 
-/** What a program passes to open a member. One that serves no users and reads no measures can leave those out. */
-export type GivenMemberOptions = Omit<MemberOptions, 'auth' | 'measures'> &
-  Partial<Pick<MemberOptions, 'auth' | 'measures'>>;
-
-function refuse(): never {
-  throw new Error('this member was opened without the option `auth`, so it cannot handle passwords');
+/** The tasks that need more of the machine than a member's options give. Undefined where one does not run. */
+export interface MachineTasks
+  extends Record<
+    'corruption' | 'backups' | 'origin' | 'autoCompactor' | 'autoDefragmenter' | 'dataFiles',
+    Task | undefined
+  > {
+  readonly urlUpdate: PeerUrlUpdate | undefined;
 }
 
-const withoutPasswords: AuthOptions = {
-  tokens: { simpleTtlMs: 300_000 },
-  passwords: { hash: async () => refuse(), matches: async () => refuse(), hashNow: refuse },
-  passwordChecksMax: 1,
-};
-
-/**
- * A member of the cluster: raft, its log on disk and the replicated state. Clock, disk and network are passed in, so
- * that it can be simulated.
- */
+/** A member of the cluster: a replica, and the tasks that keep it whole. `runMember` opens, starts and stops it. */
 export class Member extends Replica {
   readonly replacements: Replacements;
 
   private constructor(options: MemberOptions, booted: BootedMember, parts: ReplicaParts, lifecycle: Lifecycle) {
     super(options, booted, parts, lifecycle);
-    const { clock, disk, logger, electionMs, repair, scrubBytesPerSecond } = options;
-    const { basics, loop, snapshots, support, barrier, propose, isReachable } = parts;
+    const { basics, support, barrier, propose, isReachable } = parts;
     const { membership, damage, alarms } = booted.state;
-    const changing = { ...basics, membership, barrier, propose };
-    const countConnected = (members: readonly ClusterMember[]) => parts.membershipRequests.countConnected(members);
     this.replacements = new Replacements({
-      ...changing,
+      ...basics,
+      membership,
+      barrier,
+      propose,
       learnersMax: options.learnersMax,
       possibleEtcds35: () => support.possibleEtcds35(),
       isReachable,
       isDamaged: () => damage.found !== undefined,
       isCorrupt: (id) => alarms.isRaised(id, AlarmType.Corrupt),
       mayBeRight: (id) => this.agreement.mayBeRight(id),
-      countConnected,
-    });
-    const isHealthy = () => loop.logStalledMs < electionMs && damage.found === undefined;
-    const declareUnfit = (reason: string) => this.declareUnfitToLead(reason);
-    const damageResponse = new DamageResponse(
-      { clock, disk, logger, electionMs, repair },
-      {
-        booted,
-        snapshots,
-        declareUnfit,
-        countConnected,
-        isRedirected: () => parts.peers.isRedirected,
-        onEnd: lifecycle.end,
-      },
-    );
-    const scrubber = scrubBytesPerSecond ? new Scrubber(booted.state, clock, logger, scrubBytesPerSecond) : undefined;
-    lifecycle.runTasks('started', {
-      damageResponse,
-      scrubber,
-      selfPromotion: new SelfPromotion({ ...changing, isHealthy }),
+      countConnected: (members) => this.membershipRequests.countConnected(members),
     });
   }
 
@@ -79,10 +51,7 @@ export class Member extends Replica {
    *
    * `onEnd` is called at most once, when the member cannot continue or was removed from the cluster. Call `stop` then.
    */
-  static async open(given: GivenMemberOptions, onEnd: (end: MemberEnd) => void): Promise<Member> {
-    const { auth = withoutPasswords, measures = new MemberMeasures() } = given;
-    // A repair opens the member again, which would force another new cluster.
-    const options = { ...given, auth, measures, repair: given.forceNewCluster ? undefined : given.repair };
+  static async open(options: MemberOptions, onEnd: (end: MemberEnd) => void): Promise<Member> {
     const lifecycle = new Lifecycle(onEnd, options.repair !== undefined);
     // The state may call before its replica exists.
     let parts: ReplicaParts | undefined;
@@ -105,5 +74,42 @@ export class Member extends Replica {
       throw error;
     }
     return member;
+  }
+
+  /** Starts raft. This is the one list of all background tasks, with the status from which each runs. */
+  start(tasks: MachineTasks): void {
+    const { options, booted, parts, lifecycle, state } = this;
+    const { clock, logger, electionMs, scrubBytesPerSecond } = options;
+    const { basics, loop, barrier, propose } = parts;
+    const { membership, damage } = state;
+    const damageResponse = new DamageResponse(options, {
+      booted,
+      snapshots: parts.snapshots,
+      declareUnfit: (reason) => this.declareUnfitToLead(reason),
+      countConnected: (members) => this.membershipRequests.countConnected(members),
+      isRedirected: () => parts.peers.isRedirected,
+      onEnd: lifecycle.end,
+    });
+    const isHealthy = () => loop.logStalledMs < electionMs && damage.found === undefined;
+    // Comparisons and backups ask the others at their stored URLs.
+    const withStoredUrls = tasks.urlUpdate?.isUnderWay ? 'serving' : 'started';
+    // Until a member has served, its data may be refused, or its revision raised.
+    const hasServed = membership.list().some((each) => each.id === this.id && hasRun(each));
+    lifecycle.schedule({
+      version: ['started', parts.version],
+      positions: ['started', parts.positions],
+      roles: ['published', { start: () => parts.roles.start(() => lifecycle.isAt('stopped')) }],
+      damageResponse: ['started', damageResponse],
+      scrubber: ['started', scrubBytesPerSecond ? new Scrubber(state, clock, logger, scrubBytesPerSecond) : undefined],
+      selfPromotion: ['started', new SelfPromotion({ ...basics, membership, barrier, propose, isHealthy })],
+      corruption: [withStoredUrls, tasks.corruption],
+      backups: [hasServed ? withStoredUrls : 'serving', tasks.backups],
+      origin: ['started', tasks.origin],
+      urlUpdate: ['started', tasks.urlUpdate],
+      autoCompactor: ['started', tasks.autoCompactor],
+      autoDefragmenter: ['started', tasks.autoDefragmenter],
+      dataFiles: ['started', tasks.dataFiles],
+    });
+    this.startRaft();
   }
 }

@@ -1,5 +1,4 @@
 import { silentLogger } from '@quorate/ports';
-import { Sharing } from '@quorate/scheduler';
 import { expect, it, vi } from 'vitest';
 import { damageColdValue, RepairingCluster, stoppedFollower } from '../testdata/repairing-cluster.ts';
 import type { Peers } from './machine.ts';
@@ -16,7 +15,8 @@ async function donorHashMs(quotaBytes: number): Promise<number | undefined> {
     settings: { ...options, quotaBytes, peerUrls: [], initialCluster: { members: new Map() } },
     machine: { ...options, log: { named: () => silentLogger }, freeBytes: async () => Number.POSITIVE_INFINITY },
     network: { ...options, peers: { ...options.repair, view: async () => 'founding', hashOf } },
-    sharing: new Sharing({ clock: cluster.clock }),
+    sharing: options.sharing,
+    signal: options.signal,
   };
   const { member } = await cluster.finish(openMember(start as unknown as Start));
   await cluster.finish(member.stop());

@@ -64,6 +64,19 @@ export async function openMember(start: Start): Promise<OpenedMember> {
   const measures = new MemberMeasures();
   let transport: PeerTransport | undefined;
   let fingerprint: string | undefined;
+  const joiner: Joiner = {
+    wasRemoved: start.cause === 'removed',
+    name: settings.name,
+    peerUrls: settings.peerUrls,
+    callers: network.callers,
+    mounts: machine.mounts,
+    peers: network.peers,
+    logger: machine.log.named('recovery/open-or-rejoin.ts'),
+    initialCluster: async () =>
+      network.discover ? unlessAborted(network.discover(signal), signal) : settings.initialCluster,
+    onFounding: (isFounding) => network.onFounding(isFounding),
+    onOpening: (bootstrap) => machine.hooks?.onOpening?.({ ...options, bootstrap }),
+  };
   const options: MemberOptions = {
     databaseCacheBytes: sharing.bytesMax(limits.pageCache),
     scrubBytesPerSecond,
@@ -74,6 +87,8 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     disk,
     sharing,
     measures,
+    joiner,
+    signal,
     logger: machine.log.named('member/member.ts'),
     remote: network.remote,
     // With a log, this matters only to a founder that crashed before its first entries were written.
@@ -90,21 +105,8 @@ export async function openMember(start: Start): Promise<OpenedMember> {
       return transport;
     },
   };
-  const joiner: Joiner = {
-    wasRemoved: start.cause === 'removed',
-    name: settings.name,
-    peerUrls: settings.peerUrls,
-    callers: network.callers,
-    mounts: machine.mounts,
-    peers: network.peers,
-    logger: machine.log.named('recovery/open-or-rejoin.ts'),
-    initialCluster: async () =>
-      network.discover ? unlessAborted(network.discover(signal), signal) : settings.initialCluster,
-    onFounding: (isFounding) => network.onFounding(isFounding),
-    onOpening: (bootstrap) => machine.hooks?.onOpening?.({ ...options, bootstrap }),
-  };
   const ended = Promise.withResolvers<MemberEnd>();
-  const member = await Member.open({ ...options, joiner, signal }, ended.resolve);
+  const member = await Member.open(options, ended.resolve);
   if (settings.autoReplace && !settings.forceNewCluster) await leaveMarkers(start, member);
   const isReachable = (id: bigint) => transport?.activeSinceMs(id) !== undefined;
   const runsEtcd = (id: bigint) => transport?.entryKindsOf(id) === 'etcd';
@@ -119,7 +121,10 @@ export async function openMember(start: Start): Promise<OpenedMember> {
 }
 
 /** Whether the member replaces a damaged database. It is opened again for that, which would force another cluster. */
-export function repairs({ autoRepair, forceNewCluster }: MemberSettings): boolean {
+export function repairs({
+  autoRepair,
+  forceNewCluster,
+}: Pick<MemberSettings, 'autoRepair' | 'forceNewCluster'>): boolean {
   return autoRepair !== false && !forceNewCluster;
 }
 
@@ -144,7 +149,7 @@ function repairOptions({ settings, machine, network: { peers }, cause }: Start):
     damage: cause === 'removed' ? undefined : cause,
     ignoresStoredUrls: settings.updatesPeerUrls === true,
     keepsOutvoted: !settings.autoReplace,
-    ...(repairsMax === undefined ? {} : { repairsMax }),
+    repairsMax,
     knownPeerUrls: urlsOf(name, initialCluster).otherUrls.filter((urls) => !urls.some((url) => peerUrls.includes(url))),
     restoreCommand:
       backup &&

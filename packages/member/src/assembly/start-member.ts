@@ -4,7 +4,6 @@ import { Sharing } from '@quorate/scheduler';
 import { dataLayout } from '../boot/data-layout.ts';
 import { membersTimeoutMs, viewOf } from '../boot/join/bootstrap.ts';
 import { RecoveryState } from '../boot/recovery-state.ts';
-import { hasRun } from '../state/cluster/successor.ts';
 import { damageIn } from '../state/database-damage.ts';
 import { OriginCheck } from '../tasks/before-serving/origin-check.ts';
 import { requireNoOwnBackups } from '../tasks/before-serving/own-backups.ts';
@@ -130,12 +129,9 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
   const defragmenter = new Defragmenter(member, { ...defragmenting, onDefragmenting });
   await network.listen({ member, defragmenter, backups });
 
-  // These ask the others at their stored URLs.
-  lifecycle.runTasks(urlUpdate?.isUnderWay ? 'serving' : 'started', { corruption });
-  // Until a member has served, its data may be refused, or its revision raised.
-  const hasServed = member.state.membership.list().some((each) => each.id === member.id && hasRun(each));
-  lifecycle.runTasks(urlUpdate?.isUnderWay || !hasServed ? 'serving' : 'started', { backups });
-  lifecycle.runTasks('started', {
+  member.start({
+    corruption,
+    backups,
     origin,
     urlUpdate,
     autoCompactor: autoCompactor(settings, member, clock, log.named('compaction/auto-compactor.ts')),
@@ -152,7 +148,6 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
     }),
     dataFiles: dataFilesWatch(clock, disk, layout, () => member.state.isReplacing, fail),
   });
-  member.start();
   network.servePeers(member, backups);
 
   const ready = mayServe(member, urlUpdate, origin)

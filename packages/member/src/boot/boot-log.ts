@@ -143,7 +143,7 @@ export async function openLog(options: BootOptions, { layout, recovery }: Member
 /** Whether something shows that the disk of the data directory is there, which may be another than the log's. */
 export async function isDataMounted({ disk, repair }: BootOptions, layout: DataLayout): Promise<boolean> {
   if (layout.walDirectory.startsWith(`${layout.memberDirectory}/`)) return true;
-  return (await disk.list(layout.snapDirectory)).length > 0 || (await repair?.isMounted?.()) === true;
+  return (await disk.list(layout.snapDirectory)).length > 0 || (await repair?.isMounted()) === true;
 }
 
 /** A member that was added gets its first entries from the leader, even if its flags have changed since. */

@@ -9,7 +9,7 @@ import { type DataLayout, dataLayout } from './data-layout.ts';
 import { type Action, decide, type Found } from './decide.ts';
 import { inspect, inspectFailure, inspectWithoutLog, withoutRestore } from './findings.ts';
 import { successorOfFounder, successorOfRemoved } from './join/bootstrap.ts';
-import type { InitialCluster, Joiner, MemberBootstrap } from './join/joiner.ts';
+import type { InitialCluster, MemberBootstrap } from './join/joiner.ts';
 import { Rejoin } from './join/rejoin.ts';
 import { setAside } from './join/set-aside.ts';
 import { requireFinishedRestore } from './matching-files.ts';
@@ -28,7 +28,7 @@ export async function bootMember(options: BootOptions, delegate: StateDelegate):
   const boot = new Boot(options, delegate);
   try {
     for (let found = await boot.look(); ; ) {
-      options.signal?.throwIfAborted();
+      options.signal.throwIfAborted();
       const { action, reason } = decide(found);
       const { booted, ...changes } = await boot.actions[action](found, reason);
       if (booted) return { ...booted, refusal: boot.refusal };
@@ -98,7 +98,7 @@ class Boot {
     bootstrap: async () => (await this.#others()).bootstrap(),
     'find-successor': async ({ past }) => {
       const find = past === 'removed' ? successorOfRemoved : successorOfFounder;
-      this.#successor = await find(this.#joiner, this.#open.log);
+      this.#successor = await find(this.#options.joiner, this.#open.log);
       return { peers: this.#successor ? 'successor' : 'unknown' };
     },
     ask: async (found) => {
@@ -116,7 +116,9 @@ class Boot {
     },
     'fall-back': async (found, reason) => {
       const why = this.#rejoin?.explain(found, reason) ?? reason;
-      this.#joiner.logger.warn('this member is not replaced, and tries to catch up under its id', { reason: why });
+      this.#options.joiner.logger.warn('this member is not replaced, and tries to catch up under its id', {
+        reason: why,
+      });
       if (['refused', 'unknown', 'unlisted'].includes(found.peers)) this.refusal = why;
       else await this.#rejoin?.rest();
       [this.#options, this.#rejoin] = [{ ...this.#options, autoReplace: false }, undefined];
@@ -129,8 +131,8 @@ class Boot {
       assert(!!newId && newId !== oldId, 'one log per id: a log is given up only with its id');
       await this.close();
       const paths = await setAside(this.#options.disk, this.#directory.layout);
-      if (this.#successor) this.#joiner.logger.warn('set the files of the replaced member aside', { paths });
-      else this.#joiner.logger.warn('set the damaged files aside', { paths, error: found.problem });
+      if (this.#successor) this.#options.joiner.logger.warn('set the files of the replaced member aside', { paths });
+      else this.#options.joiner.logger.warn('set the damaged files aside', { paths, error: found.problem });
       if (found.past !== 'removed') return this.actions.join(found, reason);
       // One member has named the new id. Whether that has run is decided as for any empty directory.
       this.#successor = undefined;
@@ -156,7 +158,7 @@ class Boot {
     await requireFinishedRestore(options.disk, layout);
     if (!(await hasWal(options.disk, layout.walDirectory))) return inspectWithoutLog(options, layout);
     if (await this.#unattendedRestore()) return withoutRestore(options, layout);
-    if (this.#initial) this.#joiner.onFounding(false);
+    if (this.#initial) this.#options.joiner.onFounding(false);
     try {
       this.#files = await openFiles(options, this.#directory, true);
     } catch (error) {
@@ -179,21 +181,16 @@ class Boot {
     return { ...this.#options, ...this.#files };
   }
 
-  get #joiner(): Joiner {
-    assert(this.#options.joiner !== undefined, 'only a member that knows how to reach the others asks them');
-    return this.#options.joiner;
-  }
-
   async #others(): Promise<Rejoin> {
-    this.#initial ??= this.#joiner.initialCluster();
-    this.#rejoin ??= new Rejoin({ ...this.#options, ...this.#directory, joiner: this.#joiner }, await this.#initial);
+    this.#initial ??= this.#options.joiner.initialCluster();
+    this.#rejoin ??= new Rejoin({ ...this.#options, ...this.#directory }, await this.#initial);
     return this.#rejoin;
   }
 
   /** Only a member with `--auto-replace` waits for all others before its first start. */
   async #unattendedRestore(): Promise<RestoreMarker | undefined> {
-    const { disk, autoReplace, forceNewCluster, joiner } = this.#options;
-    if (!autoReplace || forceNewCluster || !joiner || this.#usesRestore) return undefined;
+    const { disk, autoReplace, forceNewCluster } = this.#options;
+    if (!autoReplace || forceNewCluster || this.#usesRestore) return undefined;
     const marker = await readRestoreMarker(disk, this.#directory.layout.memberDirectory);
     return marker?.isUnattended && marker;
   }
@@ -206,7 +203,7 @@ class Boot {
     this.#usesRestore = state === 'new' || (isFounder && fingerprint === marker.fingerprint);
     if (this.#usesRestore) return;
     const paths = await setAside(this.#options.disk, this.#directory.layout);
-    this.#joiner.logger.warn('set a restored snapshot aside, because the cluster has gone on since', { paths });
+    this.#options.joiner.logger.warn('set a restored snapshot aside, because the cluster has gone on since', { paths });
   }
 
   /** A disk may be mounted, or files put back, at any time. What the others have said was about the files before. */

@@ -11,19 +11,16 @@ export interface BootOptions extends StateOptions {
   readonly bootstrap: MemberBootstrap;
   /** `--force-new-cluster`: continue as the only member of the cluster. */
   readonly forceNewCluster?: boolean;
-  /**
-   * `--auto-repair`: how a damaged database is replaced with that of another member. By default it is not, and
-   * never with `forceNewCluster`.
-   */
-  readonly repair?: RepairOptions | undefined;
+  /** `--auto-repair`: how a damaged database is replaced with that of another member. Undefined if it is not. */
+  readonly repair: RepairOptions | undefined;
   /** `--auto-replace` */
   readonly autoReplace?: boolean | undefined;
   /** `--max-request-bytes`: the largest encoded request in the log. */
   readonly requestBytesMax: number;
   /** Bytes of a log segment; for tests. */
   readonly walSegmentBytes?: number | undefined;
-  /** How a member without a usable log finds its identity. By default, `bootstrap` is taken to be an unused one. */
-  readonly joiner?: Joiner | undefined;
+  /** How a member without a usable log finds its identity. */
+  readonly joiner: Joiner;
   /** Cancels a start that waits for other members, between two of its steps. */
-  readonly signal?: AbortSignal | undefined;
+  readonly signal: AbortSignal;
 }

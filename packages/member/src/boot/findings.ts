@@ -15,25 +15,22 @@ const noSnapshotDatabase = "failed to find database snapshot file (snap: snapsho
 const damagedLogCodes = ['corrupt', 'not-found', 'snapshot-not-found', 'snapshot-mismatch'];
 
 /** What is known before any file is read or any member asked. */
-function settingsOf({ repair, autoReplace, forceNewCluster, joiner }: BootOptions) {
+function settingsOf({ repair, autoReplace, forceNewCluster }: BootOptions) {
   const replace = autoReplace && !forceNewCluster ? 'on' : 'off';
-  return { repair: repair ? 'on' : 'off', replace, mount: 'present', peers: joiner ? 'unasked' : 'unknown' } as const;
+  return { repair: repair ? 'on' : 'off', replace, mount: 'present', peers: 'unasked' } as const;
 }
 
 /** There is no log. It changes nothing, because an empty directory may be the mount point of a missing disk. */
 export async function inspectWithoutLog(options: BootOptions, layout: DataLayout): Promise<Found> {
-  const { disk, joiner } = options;
+  const { disk } = options;
   const { databasePath: path, dataDirectory } = layout;
   const isUnused = async () => (await sizeOf(disk, path)) === 0 || (await readPosition(disk, path)).index === 0;
   const unlessDamaged = (error: unknown) => (damageIn(error) ? false : Promise.reject(error));
   // etcd creates its database before its log. But before a member replaces itself, any file shows that it has run.
-  const isStrict = joiner !== undefined && settingsOf(options).replace === 'on';
+  const isStrict = settingsOf(options).replace === 'on';
   const isEmpty = isStrict ? !(await disk.kind(path)) : await isUnused().catch(unlessDamaged);
   const problem = `there is ${isEmpty ? 'no data' : 'a database, but no log'} in ${dataDirectory}`;
-  const found = { ...settingsOf(options), log: 'none', past: 'none', problem } as const;
-  return isEmpty
-    ? { ...found, database: 'none', ...(!joiner && { peers: 'unused' }) }
-    : { ...found, database: 'unread' };
+  return { ...settingsOf(options), log: 'none', database: isEmpty ? 'none' : 'unread', past: 'none', problem };
 }
 
 /**
@@ -68,7 +65,7 @@ export async function inspect(options: BootOptions, files: MemberFiles): Promise
   const lastIndex = log.snapshot.index + log.entries.length;
   const ends = `the log in ${walDirectory} ends at ${lastIndex}`;
   const isFounded = !options.forceNewCluster && log.snapshot.index === 0 && log.entries.at(-1)?.term === foundingTerm;
-  const past = isFounded ? 'founded' : options.joiner?.wasRemoved ? 'removed' : 'none';
+  const past = isFounded ? 'founded' : options.joiner.wasRemoved ? 'removed' : 'none';
   const found: Found = {
     ...settingsOf(options),
     log: acknowledged > lastIndex ? 'outdated' : doubt ? 'unchecked' : 'intact',

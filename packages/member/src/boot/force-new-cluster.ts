@@ -92,7 +92,7 @@ export async function checkLeftBehind(files: MemberFiles, state: MemberState, op
   if (membership.voters().length > 1) return recovery.note({ leftBehind: undefined }).then(() => []);
   // Their machines may have joined an unrelated cluster since.
   const isRelated = async ({ id, urls }: PeerAddress) => {
-    const view = await options.joiner?.peers.view(urls, quorumTimeoutMs).catch(() => undefined);
+    const view = await options.joiner.peers.view(urls, quorumTimeoutMs).catch(() => undefined);
     return !membership.get(id) && typeof view === 'object' && view.clusterId === log.clusterId;
   };
   const removed = formerPeersOf(files, membership, options);
@@ -110,7 +110,7 @@ export async function checkLeftBehind(files: MemberFiles, state: MemberState, op
  * peer URLs takes nobody's place, and leaves the original alone.
  */
 function formerPeersOf({ log, recovery }: MemberFiles, membership: Membership, { joiner }: BootOptions): PeerAddress[] {
-  if (!membership.get(log.memberId)?.peerUrls.some((url) => joiner?.peerUrls.includes(url))) return [];
+  if (!membership.get(log.memberId)?.peerUrls.some((url) => joiner.peerUrls.includes(url))) return [];
   const others = membership.list().flatMap(({ id, peerUrls }) => (id === log.memberId ? [] : [{ id, urls: peerUrls }]));
   const removed = Object.entries(recovery.notes.leftBehind ?? {}).map(([id, urls]) => ({
     id: BigInt(`0x${id}`),
@@ -120,7 +120,6 @@ function formerPeersOf({ log, recovery }: MemberFiles, membership: Membership, {
 }
 
 async function urlsWithQuorum(peers: readonly PeerAddress[], { joiner }: BootOptions) {
-  if (!joiner) return undefined;
   const asked = peers.map(({ urls }) => joiner.peers.catchUp(urls, quorumTimeoutMs).then(() => urls));
   return Promise.any(asked).catch(() => undefined);
 }

@@ -12,7 +12,7 @@ export async function openFiles(options: BootOptions, directory: MemberDirectory
   const { disk } = options;
   const { layout, recovery } = directory;
   mark('a member starts');
-  options.joiner?.onOpening?.(options.bootstrap);
+  options.joiner.onOpening?.(options.bootstrap);
   await makeDurableDirectory(disk, layout.snapDirectory);
   await makeDurableDirectory(disk, parentOf(layout.walDirectory));
   await removeLeftovers(disk, layout, isRestart);

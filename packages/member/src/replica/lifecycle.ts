@@ -17,7 +17,7 @@ export type TaskName =
   | ('positions' | 'scrubber' | 'corruption' | 'backups' | 'autoCompactor' | 'autoDefragmenter');
 
 /** Background work. `stop` is called once, even without a `start`, and resolves when nothing is written any more. */
-interface Task {
+export interface Task {
   start(): void;
   stop?(): unknown;
 }
@@ -44,14 +44,9 @@ export class Lifecycle {
     return statuses.indexOf(this.#status) >= statuses.indexOf(status);
   }
 
-  /** Adds tasks that run from this status on, until the member has stopped or failed. */
-  run(from: Status, ...tasks: (Task | undefined)[]): void {
-    for (const task of tasks) if (task) this.#tasks.push({ from, task });
-  }
-
-  /** The same for the member's own tasks, each of which needs a name. */
-  runTasks(from: Status, tasks: { readonly [Name in TaskName]?: Task | undefined }): void {
-    this.run(from, ...Object.values(tasks));
+  /** Sets when each task starts. All run until the member has stopped or failed. */
+  schedule(tasks: Record<TaskName, readonly [from: Status, task: Task | undefined]>): void {
+    for (const [from, task] of Object.values(tasks)) if (task) this.#tasks.push({ from, task });
   }
 
   /** Starts or stops the tasks of a status. Returns false if the member is there already, or beyond. */

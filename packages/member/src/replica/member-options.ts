@@ -14,18 +14,18 @@ export interface MemberOptions extends BootOptions {
     readonly gate: PeerGate;
   }) => PeerTransport;
   readonly remote: RemoteMembers;
-  /** Asks another member whom it knows. Without it, a member with a new log cannot learn that it has run before. */
-  readonly membersOf?: (urls: readonly string[]) => Promise<readonly ClusterMember[]>;
-  /** Asks another member for its `Agreement.digests`. Without it, only this member's disputes count. */
-  readonly digestsOf?: (urls: readonly string[]) => Promise<string | undefined>;
-  /** Asks another member for its `positions`. Without it, only a leader can show a rollback. */
-  readonly positionsOf?: (urls: readonly string[], timeoutMs: number) => Promise<string | undefined>;
+  /** Asks another member whom it knows. That is how a member with a new log learns that it has run before. */
+  readonly membersOf: (urls: readonly string[]) => Promise<readonly ClusterMember[]>;
+  /** Asks another member for its `Agreement.digests`. */
+  readonly digestsOf: (urls: readonly string[]) => Promise<string | undefined>;
+  /** Asks another member for its `positions`, which show whether this member's log was rolled back. */
+  readonly positionsOf: (urls: readonly string[], timeoutMs: number) => Promise<string | undefined>;
   /** Called when the leader changed. */
   readonly onLeaderChanged?: (leaderId: bigint, isLeader: boolean) => void;
   /** Called when a request was applied or refused. For tests. */
   readonly onApplied?: (kind: string, applied: AppliedEntry) => void;
   /** Wraps the log that raft appends to, so that traces can observe each append. */
-  readonly wrapLog?: (log: RaftLogWriter) => RaftLogWriter;
+  readonly wrapLog: (log: RaftLogWriter) => RaftLogWriter;
 
   /** `--name` */
   readonly name: string;
@@ -33,8 +33,8 @@ export interface MemberOptions extends BootOptions {
   readonly clientUrls: readonly string[];
   /** `--lost-members`: voters for which a member whose log is in doubt does not wait. */
   readonly lostMemberIds?: readonly bigint[] | undefined;
-  /** How fast the database is read in the background to find damage. By default it is not. */
-  readonly scrubBytesPerSecond?: number | undefined;
+  /** How fast the database is read in the background to find damage; 0: not at all. */
+  readonly scrubBytesPerSecond: number;
 
   /** `--heartbeat-interval`: one tick of raft, in milliseconds. */
   readonly heartbeatMs: number;
@@ -53,8 +53,8 @@ export interface MemberOptions extends BootOptions {
   readonly catchUpEntries: number;
   /** `--max-wals`: segments of the log to keep; 0 keeps all. */
   readonly walSegmentsMax: number;
-  /** The free space on the disk of the log. Without it, segments are kept for others whatever is free. */
-  readonly freeLogBytes?: (() => Promise<number>) | undefined;
+  /** The free space on the disk of the log. */
+  readonly freeLogBytes: () => Promise<number>;
   /** `--max-snapshots`: `.snap` files to keep; 0 keeps all. */
   readonly snapshotFilesMax: number;
   readonly strictReconfigCheck: boolean;

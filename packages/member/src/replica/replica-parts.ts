@@ -86,7 +86,7 @@ function consensusParts(options: MemberOptions, booted: BootedMember, lifecycle:
   const peers = new PeerDirectory(memberId, transport);
   const isReachable = (id: bigint) => transport.activeSinceMs(id) !== undefined;
   const node = createNode(memberId, booted, options);
-  const writer = options.wrapLog?.(wal) ?? wal;
+  const writer = options.wrapLog(wal);
   const loop = new RaftLoop({ clock, failpoints, sharing, node, storage, log: writer, tickMs: heartbeatMs });
   const schedule = () => loop.schedule();
   const unappliedEntries = () => loop.committedIndex - consistentIndex.index;

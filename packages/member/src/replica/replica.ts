@@ -67,15 +67,15 @@ export abstract class Replica {
   readonly lifecycle: Lifecycle;
   readonly gate: ReplicaParts['gate'];
   readonly progress: ReplicaParts['progress'];
-  readonly #options: MemberOptions;
-  readonly #booted: BootedMember;
-  readonly #parts: ReplicaParts;
+  protected readonly options: MemberOptions;
+  protected readonly booted: BootedMember;
+  protected readonly parts: ReplicaParts;
   #closed: Promise<void> | undefined;
 
   protected constructor(options: MemberOptions, booted: BootedMember, parts: ReplicaParts, lifecycle: Lifecycle) {
-    this.#options = options;
-    this.#booted = booted;
-    this.#parts = parts;
+    this.options = options;
+    this.booted = booted;
+    this.parts = parts;
     this.lifecycle = lifecycle;
     this.id = booted.log.memberId;
     this.clusterId = booted.log.clusterId;
@@ -94,23 +94,21 @@ export abstract class Replica {
     this.databaseNotes = recovery;
     this.agreement = new Agreement(parts.state, options.clock, recovery, () => this.#othersDigests());
     lifecycle.halt = () => this.#halt();
-    lifecycle.runTasks('started', { version: parts.version, positions: parts.positions });
-    lifecycle.runTasks('published', { roles: { start: () => parts.roles.start(() => lifecycle.isAt('stopped')) } });
   }
 
   /** Starts to take part in the cluster. */
-  start(): void {
-    const [{ electionTickAdvance }, { bootstrap }] = [this.#options, this.#booted];
-    const { node, loop, peers, transport } = this.#parts;
+  protected startRaft(): void {
+    const [{ electionTickAdvance }, { bootstrap }] = [this.options, this.booted];
+    const { node, loop, peers, transport } = this.parts;
     const { membership } = this.state;
-    transport.setHandler(new PeerReceiver({ ...this.#parts, lifecycle: this.lifecycle }));
+    transport.setHandler(new PeerReceiver({ ...this.parts, lifecycle: this.lifecycle }));
     // Until the first snapshot or entry arrives, only the options say who the members are.
     const members = membership.list();
     peers.replace(members.length > 0 ? members : bootstrap.members);
     this.lifecycle.advance('started');
-    const directory = this.#booted.layout.memberDirectory;
+    const directory = this.booted.layout.memberDirectory;
     const fail = (error: unknown) => this.lifecycle.fail(explained(error, directory));
-    loop.start(new RaftWork(this.#options, this.#parts, fail));
+    loop.start(new RaftWork(this.options, this.parts, fail));
     if (electionTickAdvance && isOnlyVoter(this.id, node, bootstrap)) {
       // The first entries of a founder add the founder itself, and it cannot campaign until they are applied.
       loop.turn();
@@ -121,7 +119,7 @@ export abstract class Replica {
 
   /** Looks for the other members at other URLs than their stored ones; without `urlsOf`, at those again. */
   redirectPeers(urlsOf?: UrlsOf): void {
-    const { peers, loop } = this.#parts;
+    const { peers, loop } = this.parts;
     peers.redirect(urlsOf);
     if (loop.isStarted && !loop.isStopped) peers.replace(this.state.membership.list());
   }
@@ -129,21 +127,21 @@ export abstract class Replica {
   /** Publishes name and client URLs, retrying until it succeeds. Resolves with false if the member stops first. */
   async publish(): Promise<boolean> {
     const isStopped = () => this.lifecycle.isAt('stopped');
-    const { abstention, guard, leadership, raise, reads } = this.#parts;
-    const { name, clientUrls } = this.#options;
+    const { abstention, guard, leadership, raise, reads } = this.parts;
+    const { name, clientUrls } = this.options;
     const catchUp = async () => {
       const isLed = await leadership.until(() => leadership.hasLeader || isStopped(), this.requestTimeoutMs);
       if (!isLed) throw new MemberError('timeout');
       await reads.barrier();
     };
     const isPublished = await publish({
-      ...this.#parts.basics,
+      ...this.parts.basics,
       name,
       clientUrls,
       clusterId: this.clusterId,
       isStopped,
       prepare: () => guard.fillNewLog(catchUp, isStopped).then(() => raise.complete(catchUp)),
-      nextInstall: () => this.#parts.exchange.nextInstall,
+      nextInstall: () => this.parts.exchange.nextInstall,
       propose: (request, raw) => this.propose('clusterMemberAttrSet', request, raw),
     });
     if (!isPublished) return false;
@@ -165,7 +163,7 @@ export abstract class Replica {
     caller: Caller,
     listener: WriteListener<AppliedResults[K]>,
   ): void {
-    this.#parts.writes.write(kind, request, raw, caller, listener);
+    this.parts.writes.write(kind, request, raw, caller, listener);
   }
 
   /**
@@ -179,12 +177,12 @@ export abstract class Replica {
     caller?: Caller,
     call?: WriteListener<never>['call'],
   ): Promise<AppliedResults[K]> {
-    return this.#parts.writes.propose(kind, request, raw, caller, call);
+    return this.parts.writes.propose(kind, request, raw, caller, call);
   }
 
   /** Resolves when this member may answer a linearizable read. All calls in a turn share one read index. */
   linearizableBarrier(): Promise<void> {
-    return this.#parts.reads.barrier();
+    return this.parts.reads.barrier();
   }
 
   /** The index of the last entry that was applied to the store. */
@@ -194,62 +192,62 @@ export abstract class Replica {
 
   /** The index of the last entry that is on disk. */
   get syncedIndex(): number {
-    return this.#booted.storage.lastIndex();
+    return this.booted.storage.lastIndex();
   }
 
   /** The term of the last entry that is on disk. */
   get syncedTerm(): number {
-    return this.#booted.storage.term(this.syncedIndex) ?? 0;
+    return this.booted.storage.term(this.syncedIndex) ?? 0;
   }
 
   /** For how long the log has had something to write and finished nothing, in milliseconds. */
   get logStalledMs(): number {
-    return this.#parts.loop.logStalledMs;
+    return this.parts.loop.logStalledMs;
   }
 
   /** The fingerprint of the data that the cluster was restored from; undefined if it has none. */
   get origin(): string | undefined {
-    return this.#booted.log.fingerprint;
+    return this.booted.log.fingerprint;
   }
 
   /** Where the other members are looked for, once this one has started. */
   get peerAddresses(): readonly PeerAddress[] {
-    return this.#parts.peers.addresses;
+    return this.parts.peers.addresses;
   }
 
   /** The members that this start has left behind with `--force-new-cluster`. */
   get formerPeers(): readonly PeerAddress[] {
-    return this.#booted.formerPeers;
+    return this.booted.formerPeers;
   }
 
   /** Whether the member has run before this start. */
   get isRestart(): boolean {
-    return this.#booted.isRestart;
+    return this.booted.isRestart;
   }
 
   /** Whether its log is known to lack its last writes. */
   get isShort(): boolean {
-    return this.#booted.log.isShort === true;
+    return this.booted.log.isShort === true;
   }
 
   /** Whether a program may have overwritten its files with a copy since it last ran. */
   get isRetouched(): boolean {
-    return this.#booted.log.isRetouched === true;
+    return this.booted.log.isRetouched === true;
   }
 
   /** Whether the member is known to have begun without data, and not from a restore. */
   get beganEmpty(): boolean {
-    return this.#booted.log.beganEmpty === true && this.origin === undefined;
+    return this.booted.log.beganEmpty === true && this.origin === undefined;
   }
 
   /** Whether it has yet to apply an entry that adds a founder, and so does not know all of them. */
   get isFounding(): boolean {
-    return this.#parts.node.termAt(this.appliedIndex + 1) === foundingTerm;
+    return this.parts.node.termAt(this.appliedIndex + 1) === foundingTerm;
   }
 
   /** The request in an entry of the log: empty if it has none, undefined if the log in memory lacks the entry. */
   requestAt(index: number): Uint8Array | undefined {
-    const entry = this.#parts.node.entryAt(index);
+    const entry = this.parts.node.entryAt(index);
     if (entry === undefined) return undefined;
     return entry.type === EntryType.EntryNormal ? entry.data : new Uint8Array(0);
   }
@@ -266,16 +264,16 @@ export abstract class Replica {
 
   /** Hashes the keys for another member, which compares them. Rejects if they are wrong and about to be replaced. */
   async hashForPeer(revision: number): Promise<HashKvResult & Provenance & { readonly isCopy: boolean }> {
-    const { repair } = this.#options;
+    const { repair } = this.options;
     if (repair && !repair.keepsOutvoted) this.state.damage.requireNotOutvoted();
     return { ...(await this.state.store.hashKv(revision)), ...this.agreement.provenance };
   }
 
   #othersDigests(): Promise<(string | undefined)[]> {
-    const { peers, isReachable } = this.#parts;
+    const { peers, isReachable } = this.parts;
     const others = this.state.membership.list().filter(({ id }) => id !== this.id && isReachable(id));
     const ask = async (other: ClusterMember) =>
-      this.#options.digestsOf?.(peers.urlsOf(other)).catch(() => {
+      this.options.digestsOf(peers.urlsOf(other)).catch(() => {
         throw new MemberError('unhealthy', { detail: `member ${hexId(other.id)} has not said whether members differ` });
       });
     return Promise.all(others.map(ask));
@@ -283,7 +281,7 @@ export abstract class Replica {
 
   /** Whether another member runs etcd, or has not connected yet and so may. */
   get hasEtcdPeer(): boolean {
-    return this.#parts.support.mayIncludeEtcd;
+    return this.parts.support.mayIncludeEtcd;
   }
 
   /**
@@ -291,8 +289,8 @@ export abstract class Replica {
    * version alone suspends nothing.
    */
   get suspendedFeatures(): Readonly<Record<'lease-checkpoints' | 'several-learners', boolean>> {
-    const { leaseCheckpointSeconds, learnersMax } = this.#options;
-    const { leaseProposals, support } = this.#parts;
+    const { leaseCheckpointSeconds, learnersMax } = this.options;
+    const { leaseProposals, support } = this.parts;
     return {
       'lease-checkpoints': leaseCheckpointSeconds !== undefined && !leaseProposals.usesCheckpoints,
       'several-learners': support.learnersMax < learnersMax,
@@ -301,12 +299,12 @@ export abstract class Replica {
 
   /** How far this member's log is synced and committed, and how far it has seen those of the others. */
   get positions(): string {
-    return this.#parts.positions.text;
+    return this.parts.positions.text;
   }
 
   /** Defined while the member waits for other voters before it votes. */
   get withheldVote(): WithheldVote | undefined {
-    return this.#parts.node.basicStatus().leaderId === 0n ? this.#parts.awaited.withheld : undefined;
+    return this.parts.node.basicStatus().leaderId === 0n ? this.parts.awaited.withheld : undefined;
   }
 
   /** Whether the member has failed, possibly in the middle of an entry. */
@@ -316,31 +314,31 @@ export abstract class Replica {
 
   /** Returns a request id that is unique in the cluster. */
   nextRequestId(): bigint {
-    return this.#parts.ids.nextId();
+    return this.parts.ids.nextId();
   }
 
   /** Whether the database would stay within its quota after growing by this many bytes. */
   hasRoomFor(bytes: number): boolean {
-    return this.#parts.quota.hasRoomFor(bytes);
+    return this.parts.quota.hasRoomFor(bytes);
   }
 
   /** Whether this member has asked for its own NOSPACE alarm since the last call. */
   takeAskedForAlarm(): boolean {
-    return this.#parts.quota.takeAskedForAlarm();
+    return this.parts.quota.takeAskedForAlarm();
   }
 
   /** The timeout of requests, in milliseconds. */
   get requestTimeoutMs(): number {
-    return this.#parts.basics.requestTimeoutMs;
+    return this.parts.basics.requestTimeoutMs;
   }
 
   /** The current raft term. */
   get term(): number {
-    return this.#parts.loop.term;
+    return this.parts.loop.term;
   }
 
   status(): MemberStatus {
-    const { node, loop, writes } = this.#parts;
+    const { node, loop, writes } = this.parts;
     const { id, clusterId, leadership, state } = this;
     const { term } = node.basicStatus().hardState;
     return {
@@ -359,20 +357,20 @@ export abstract class Replica {
 
   /** Raft's own status, for diagnostics. */
   raftStatus(): ReturnType<RawNode['status']> {
-    return this.#parts.node.status();
+    return this.parts.node.status();
   }
 
   /** Transfers leadership to another voter; resolves when that voter leads. */
   moveLeader(targetId: bigint): Promise<void> {
-    return this.#parts.transfer.to(targetId);
+    return this.parts.transfer.to(targetId);
   }
 
   /** Transfers leadership to another voter, if there is one, which saves the cluster an election. */
   async handOver(): Promise<void> {
     if (this.hasFailed) return;
-    await this.#parts.transfer.toAnybody('the member stops');
+    await this.parts.transfer.toAnybody('the member stops');
     // Forwards the proposals that waited for the transfer.
-    this.#parts.loop.turn();
+    this.parts.loop.turn();
   }
 
   /**
@@ -380,7 +378,7 @@ export abstract class Replica {
    * hands over to it. `reason` is logged. Returns a function that withdraws the declaration.
    */
   declareUnfitToLead(reason: string): () => void {
-    return this.#parts.succession.declareUnfit(reason);
+    return this.parts.succession.declareUnfit(reason);
   }
 
   /** Transfers leadership if possible, fails pending requests, and closes the files. */
@@ -392,9 +390,9 @@ export abstract class Replica {
   async #close(): Promise<void> {
     await this.handOver();
     this.lifecycle.advance('stopped');
-    const { leadership, loop, applier, writes, readQueues, transport, snapshots } = this.#parts;
+    const { leadership, loop, applier, writes, readQueues, transport, snapshots } = this.parts;
     leadership.stop();
-    this.#parts.succession.stop();
+    this.parts.succession.stop();
     await loop.stop();
     if (!this.hasFailed) await applier.finish();
     writes.stop();
@@ -403,7 +401,7 @@ export abstract class Replica {
     await snapshots.idle();
     await this.lifecycle.idle();
     await this.databaseNotes.close();
-    await this.#booted.log.wal.close();
+    await this.booted.log.wal.close();
     // A commit that waited for a failed log fails too. The cause has been reported.
     await this.state.close().catch((error) => this.hasFailed || Promise.reject(error));
   }
@@ -414,9 +412,9 @@ export abstract class Replica {
    */
   #halt(): void {
     this.state.halt();
-    this.#parts.loop.stop().catch(() => {});
-    this.#parts.succession.stop();
-    this.#parts.writes.stop();
-    for (const reads of this.#parts.readQueues) reads.stop();
+    this.parts.loop.stop().catch(() => {});
+    this.parts.succession.stop();
+    this.parts.writes.stop();
+    for (const reads of this.parts.readQueues) reads.stop();
   }
 }

@@ -23,9 +23,9 @@ export interface StateDelegate {
   /** The remaining times of leases must be replicated; resolves when they are applied. */
   checkpoint(checkpoints: readonly Checkpoint[]): Promise<unknown>;
   /** Whether checkpoints count: see `LeaseProposals.usesCheckpoints`. */
-  usesCheckpoints?(): boolean;
+  usesCheckpoints(): boolean;
   /** Awaited before a commit becomes durable, because a follower applies entries before its log has them. */
-  writeAhead?(): Promise<void> | undefined;
+  writeAhead(): Promise<void> | undefined;
   /** Writing the database failed; the member must stop. */
   fail(error: unknown): void;
 }
@@ -148,7 +148,7 @@ export class MemberState {
       ...(options.leaseCheckpointSeconds ? { checkpointIntervalSeconds: options.leaseCheckpointSeconds } : {}),
       onExpired: (ids) => delegate.expired(ids),
       onCheckpoint: (checkpoints) => delegate.checkpoint(checkpoints),
-      usesCheckpoints: () => delegate.usesCheckpoints?.() ?? true,
+      usesCheckpoints: () => delegate.usesCheckpoints(),
       ...(options.failpoints ? { failpoints: options.failpoints } : {}),
     };
     const lessor = new Lessor(lessorOptions, leases);
@@ -179,7 +179,7 @@ export class MemberState {
 
   #attach(backend: Backend): void {
     backend.damageListener = (error) => this.damage.report({ kind: 'content', problem: problemIn(error) });
-    backend.database.setWriteAhead(() => this.#delegate.writeAhead?.());
+    backend.database.setWriteAhead(() => this.#delegate.writeAhead());
   }
 
   get backend(): Backend {

@@ -1,4 +1,5 @@
 import type { SimulatedDisk } from '@quorate/ports/simulated';
+import { repairs } from '../assembly/open-member.ts';
 import type { Damage } from '../state/database-damage.ts';
 import type { DatabaseRequest, RepairOptions } from '../boot/repair/repair-options.ts';
 import type { MemberOptions } from '../replica/member-options.ts';
@@ -11,8 +12,6 @@ export const coldValue = 'a cold value '.repeat(1000);
 
 /** A cluster whose members scrub their databases and fetch those of the others. */
 export class RepairingCluster extends TestCluster {
-  /** Members whose database cannot be fetched. */
-  readonly silent = new Set<bigint>();
   repair: Partial<RepairOptions> | undefined = {};
   #damage: Damage | undefined;
 
@@ -27,11 +26,21 @@ export class RepairingCluster extends TestCluster {
   }
 
   override optionsOf(member: TestMember): MemberOptions {
-    const repair = this.repair && { fetchDatabase: this.#fetch.bind(this), hashOf: async (urls: readonly string[], _request: DatabaseRequest, revision: number) => this.#at(urls).member.hashForPeer(revision), damage: this.#damage, ...this.repair };
-    const membersOf = async (urls: readonly string[]) => this.#at(urls).member.state.membership.list();
-    const digestsOf = async (urls: readonly string[]) => this.#at(urls, false).member.agreement.digests;
-    const positionsOf = async (urls: readonly string[]) => this.#at(urls).member.positions;
-    return { positionsOf, ...super.optionsOf(member), scrubBytesPerSecond: 2 ** 20, repair, membersOf, digestsOf };
+    const options = super.optionsOf(member);
+    const repair: RepairOptions = {
+      fetchDatabase: this.#fetch.bind(this),
+      hashOf: async (urls, _request, revision) => this.at(urls).hashForPeer(revision),
+      membersOf: options.membersOf,
+      freeBytes: async () => Number.POSITIVE_INFINITY,
+      isMounted: async () => false,
+      keepsOutvoted: false,
+      knownPeerUrls: [],
+      ignoresStoredUrls: false,
+      damage: this.#damage,
+      ...this.repair,
+    };
+    const isOn = repairs({ ...options, autoRepair: this.repair !== undefined });
+    return { ...options, scrubBytesPerSecond: 2 ** 20, repair: isOn ? repair : undefined };
   }
 
   /** Waits until a member ends because of damage, and starts it again as the server does. */
@@ -53,14 +62,8 @@ export class RepairingCluster extends TestCluster {
     return new Set(hashes.map(({ hash }) => hash));
   }
 
-  #at(urls: readonly string[], heedsSilence = true): TestMember {
-    const source = this.running.find(({ id }) => urls.includes(`http://m${id}:2380`));
-    if (!source || (heedsSilence && this.silent.has(source.id))) throw new Error('unreachable');
-    return source;
-  }
-
   async *#fetch(urls: readonly string[], request: DatabaseRequest): AsyncGenerator<Uint8Array> {
-    const body = await this.#at(urls).member.databaseFor(request);
+    const body = await this.at(urls).databaseFor(request);
     try {
       yield* body.chunks;
     } finally {

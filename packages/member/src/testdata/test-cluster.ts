@@ -5,7 +5,8 @@ import { silentLogger } from '@quorate/ports';
 import { DeleteRangeRequest, KeyValue, LeaseGrantRequest, PutRequest, RangeRequest } from '@quorate/protocol';
 import { SeededRandom, SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import { Sharing } from '@quorate/scheduler';
-import { Member } from '../assembly/member.ts';
+import type { Joiner, MemberBootstrap } from '../boot/join/joiner.ts';
+import { type MachineTasks, Member } from '../assembly/member.ts';
 import type { MemberEnd } from '../replica/lifecycle.ts';
 import { MemberMeasures } from '../state/member-measures.ts';
 import type { MemberOptions } from '../replica/member-options.ts';
@@ -13,6 +14,18 @@ import { MemoryNetwork } from './memory-network.ts';
 
 const clusterId = 0xc1a5n;
 const bytes = (text: string) => new TextEncoder().encode(text);
+const unreachable = () => Promise.reject(new Error('unreachable'));
+
+/** A test that needs one of these starts it itself. */
+const noTasks: MachineTasks = {
+  corruption: undefined,
+  backups: undefined,
+  origin: undefined,
+  urlUpdate: undefined,
+  autoCompactor: undefined,
+  autoDefragmenter: undefined,
+  dataFiles: undefined,
+};
 
 /** A member of a test cluster, with its disk, which survives a restart of the member. */
 export class TestMember {
@@ -47,7 +60,7 @@ export class TestMember {
       this.end = end;
     });
     this.#member = await this.#cluster.finish(opening);
-    this.#member.start();
+    this.#member.start(noTasks);
     this.isPublished = false;
     void this.#member.publish().then((isPublished) => (this.isPublished ||= isPublished));
   }
@@ -112,6 +125,8 @@ export class TestCluster {
   readonly clock = new VirtualClock();
   readonly network = new MemoryNetwork(this.clock);
   readonly members: TestMember[] = [];
+  /** Members that respond to no request but that for their digests. Raft's messages still arrive. */
+  readonly silent = new Set<bigint>();
   readonly #random: SeededRandom;
   readonly #overrides: Partial<MemberOptions>;
   #founders: ClusterMember[] = [];
@@ -182,8 +197,22 @@ export class TestCluster {
     return promise;
   }
 
+  /** The running member with one of these peer URLs. */
+  at(urls: readonly string[], heedsSilence = true): Member {
+    const urlsOf = ({ id, member }: TestMember) => (member.state.membership.get(id) ?? memberOf(id)).peerUrls;
+    const source = this.running.find((each) => urlsOf(each).some((url) => urls.includes(url)));
+    if (!source || (heedsSilence && this.silent.has(source.id))) throw new Error('unreachable');
+    return source.member;
+  }
+
   optionsOf({ id, disk, leaderPriority, lostMemberIds }: TestMember): MemberOptions {
     const isFounder = this.#founders.some((founder) => founder.id === id);
+    const bootstrap: MemberBootstrap = this.#overrides.bootstrap ?? {
+      state: isFounder ? 'new' : 'existing',
+      memberId: id,
+      clusterId,
+      members: isFounder ? this.#founders : [...this.#founders, memberOf(id)],
+    };
     return {
       clock: this.clock,
       random: this.#random.fork(`member ${id}`),
@@ -204,12 +233,16 @@ export class TestCluster {
       name: `m${id}`,
       clientUrls: [`http://m${id}:2379`],
       dataDirectory: '/data',
-      bootstrap: {
-        state: isFounder ? 'new' : 'existing',
-        memberId: id,
-        clusterId,
-        members: isFounder ? this.#founders : [...this.#founders, memberOf(id)],
-      },
+      bootstrap,
+      joiner: joinerOf(bootstrap),
+      signal: new AbortController().signal,
+      membersOf: async (urls) => this.at(urls).state.membership.list(),
+      digestsOf: async (urls) => this.at(urls, false).agreement.digests,
+      positionsOf: async (urls) => this.at(urls).positions,
+      freeLogBytes: async () => Number.POSITIVE_INFINITY,
+      wrapLog: (log) => log,
+      repair: undefined,
+      scrubBytesPerSecond: 0,
       heartbeatMs: 100,
       electionMs: 1000,
       preVote: true,
@@ -228,6 +261,21 @@ export class TestCluster {
       ...this.#overrides,
     };
   }
+}
+
+/** Nobody responds to a member that starts, so one without a log takes this identity. */
+function joinerOf(founding: MemberBootstrap): Joiner {
+  return {
+    wasRemoved: false,
+    name: `m${founding.memberId}`,
+    peerUrls: memberOf(founding.memberId).peerUrls,
+    callers: { list: () => [], async arrived() {} },
+    mounts: { isMounted: async () => false, findWitness: async () => undefined },
+    peers: { view: unreachable, catchUp: unreachable, replace: unreachable },
+    logger: silentLogger,
+    initialCluster: async () => ({ members: new Map(), founding }),
+    onFounding() {},
+  };
 }
 
 /** Hashes that hide nothing, because a test does not need real ones. */

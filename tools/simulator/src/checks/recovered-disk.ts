@@ -4,6 +4,7 @@ import { silentLogger } from '@quorate/ports';
 import { type SimulatedDisk, VirtualClock } from '@quorate/ports/simulated';
 import type { Entry, HardState } from '@quorate/protocol';
 import { Sharing } from '@quorate/scheduler';
+import { noNetwork } from '../cluster/run-alone.ts';
 import { outcome } from './backup-check.ts';
 import type { LogPosition } from './raft-safety.ts';
 import { contentOf } from './restored-content.ts';
@@ -34,11 +35,26 @@ export async function recoverDisk(
   inspect?: (state: Member['state']) => void,
 ): Promise<RecoveredDisk> {
   const clock = new VirtualClock();
-  const { repair: _repair, failpoints: _failpoints, ...options } = usual;
+  const options: MemberOptions = {
+    ...usual,
+    disk,
+    clock,
+    sharing: new Sharing({ clock }),
+    logger: silentLogger,
+    joiner: alone(usual),
+    signal: new AbortController().signal,
+    repair: undefined,
+    autoReplace: false,
+    failpoints: undefined,
+  };
   const failure = Promise.withResolvers<never>();
-  const delegate = { expired() {}, checkpoint: async () => {}, fail: failure.reject };
-  const sharing = new Sharing({ clock });
-  const booting = bootMember({ ...options, disk, clock, sharing, logger: silentLogger }, delegate);
+  const booting = bootMember(options, {
+    expired() {},
+    async checkpoint() {},
+    usesCheckpoints: () => true,
+    writeAhead: () => undefined,
+    fail: failure.reject,
+  });
   const { log, state, storage, isRestart, recovery } = await outcome(Promise.race([booting, failure.promise]), clock);
   const [first, index] = [storage.firstIndex(), storage.lastIndex()];
   const recovered = {
@@ -56,6 +72,19 @@ export async function recoverDisk(
   inspect?.(state);
   disk.kill();
   return recovered;
+}
+
+/** It reaches no other member, and without a log it takes the identity of the last start. */
+function alone({ name, bootstrap }: MemberOptions): MemberOptions['joiner'] {
+  return {
+    ...noNetwork,
+    name,
+    wasRemoved: false,
+    peerUrls: [],
+    mounts: { isMounted: async () => false, findWitness: async () => undefined },
+    logger: silentLogger,
+    initialCluster: async () => ({ members: new Map(), founding: bootstrap }),
+  };
 }
 
 /** Whether the log has this entry, or begins after it. */

@@ -262,7 +262,7 @@ export const repairMutants: readonly Mutant[] = [
     bug: 'beside etcd, a txn may delete from a key on and put a key there, which etcd loses in a compaction',
     known: 'etcd #22376',
     edits: [
-      { file: 'packages/member/src/replica/replica.ts', find: 'this.#parts.support.mayIncludeEtcd', replace: 'false' },
+      { file: 'packages/member/src/replica/replica.ts', find: 'this.parts.support.mayIncludeEtcd', replace: 'false' },
     ],
     scenario: recoveryDrill('member runs etcd', ['members know who runs etcd']),
   },

@@ -29,7 +29,7 @@ export const replacementMutants: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/replica/voting/abstention.ts`,
-        find: 'logTerm <= foundingTerm || !membersOf',
+        find: 'logTerm <= foundingTerm',
         replace: 'true',
       },
     ],

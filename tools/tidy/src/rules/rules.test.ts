@@ -6,7 +6,6 @@ import { generatedCode } from './generated-code.ts';
 import { internalPackages } from './internal-packages.ts';
 import { layersAgree } from './layers-agree.ts';
 import { longTimerCalls } from './long-timers.ts';
-import { oneAssembly } from './one-assembly.ts';
 import { packageHygiene } from './package-hygiene.ts';
 import { rootScripts } from './root-scripts.ts';
 import { sourceStyle } from './source-style.ts';
@@ -63,17 +62,6 @@ it('blocking calls come from the list, for the files that it names', () => {
     `${list}:0`,
     `${list}:0`,
   ]);
-});
-
-it('neither the server nor the simulator assembles a member', () => {
-  const repository = inventRepository({
-    'apps/server/src/a.ts': 'await Member.open(options);\nawait runMember(settings);\nmember.publish();\n',
-    'apps/server/src/a.test.ts': 'await Member.open(options);\n',
-    'tools/simulator/src/a.ts': 'new BackupWriter(options);\n',
-    'packages/member/src/a.ts': 'await Member.open(options);\n',
-  });
-  const expected = ['apps/server/src/a.ts:1', 'apps/server/src/a.ts:3', 'tools/simulator/src/a.ts:1'];
-  expect(places(oneAssembly(repository))).toEqual(expected);
 });
 
 describe('a timer is not set for a delay that may be too long', () => {

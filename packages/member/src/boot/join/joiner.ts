@@ -4,7 +4,7 @@ import type { ClusterMember } from '@quorate/snapshot/cluster';
 /** What a member without a usable log works with. */
 export interface Joiner {
   /** Whether the previous start has ended because the member is removed. */
-  readonly wasRemoved?: boolean;
+  readonly wasRemoved: boolean;
   readonly name: string;
   /** `--initial-advertise-peer-urls` */
   readonly peerUrls: readonly string[];

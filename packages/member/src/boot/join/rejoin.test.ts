@@ -36,6 +36,7 @@ function machine() {
     const { autoReplace = true } = changes;
     const members = new Map((changes.names ?? ['m1', 'm2', 'm3']).map((name) => [name, [name]]));
     const joiner = {
+      wasRemoved: false,
       peerUrls: [],
       callers: { list: () => [], async arrived() {} },
       name: 'm3',
@@ -45,9 +46,16 @@ function machine() {
       onFounding() {},
       logger: silentLogger,
     };
+    const delegate = {
+      expired() {},
+      async checkpoint() {},
+      usesCheckpoints: () => true,
+      writeAhead: () => undefined,
+      fail() {},
+    };
     let outcome = 'waits';
     const options = { ...test.optionsOf(own), bootstrap: founding, autoReplace, joiner };
-    bootMember(options, { expired() {}, checkpoint: async () => {}, fail() {} })
+    bootMember(options, delegate)
       .then(async ({ log, recovery, state }) => {
         await recovery.follow({ state });
         await Promise.all([log.wal.close(), state.close()]);

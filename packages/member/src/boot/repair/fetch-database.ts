@@ -18,6 +18,7 @@ import { encodeOrigin } from '../origin.ts';
 import { originOf } from '../settle-origin.ts';
 import { chooseDonors, type Donor } from './choose-donors.ts';
 import { correctFetchedMembers } from './fetched-members.ts';
+import type { RepairOptions } from './repair-options.ts';
 
 /**
  * Until it is checked, the database is stored like a leader's snapshot at this index. No log gets that far, so it is
@@ -34,12 +35,12 @@ const spaceCheckBytes = 16 * 1024 * 1024;
 /** Fewest attempts to fetch a database, an election timeout apart. After a power cut the others are starting too. */
 const attemptsMin = 10;
 
-export interface FetchOptions extends MemberFiles, Pick<BootOptions, 'disk' | 'logger' | 'repair'> {
+export interface FetchOptions extends MemberFiles, Pick<BootOptions, 'disk' | 'logger' | 'signal'> {
+  readonly repair: RepairOptions;
   /** The entry after which the log begins. */
   readonly indexMin: number;
   /** The number of voters, this member included. */
   readonly voters: number;
-  readonly signal: AbortSignal;
 }
 
 /**
@@ -48,8 +49,7 @@ export interface FetchOptions extends MemberFiles, Pick<BootOptions, 'disk' | 'l
  */
 export async function fetchDatabase(known: readonly Donor[], options: FetchOptions): Promise<void> {
   const { repair, recovery, log, logger, indexMin, voters, signal } = options;
-  assert(repair !== undefined, 'only a member that repairs itself fetches a database');
-  const isListed = ({ peerUrls }: Donor) => repair.knownPeerUrls?.some((urls) => urls.join() === peerUrls.join());
+  const isListed = ({ peerUrls }: Donor) => repair.knownPeerUrls.some((urls) => urls.join() === peerUrls.join());
   const peers = repair.ignoresStoredUrls ? known.filter(isListed) : known;
   const [{ memberId, clusterId }, origin] = [log, encodeOrigin({ ...originOf(options), status: 'starting' })];
   const request = { memberId, clusterId, fingerprint: startingFingerprint(log), origin, indexMin };
@@ -58,11 +58,8 @@ export async function fetchDatabase(known: readonly Donor[], options: FetchOptio
     const advice = adviceOf({ key: 'database-damaged/no-more-repairs', file: recovery.repairsPath });
     throw new Error(`it was repaired ${repairs} times within 24 hours. ${advice}`);
   }
-  const hashOf = repair.hashOf?.bind(repair);
   if (peers.length > 0) await makeRoom(options);
-  const donors = hashOf
-    ? await chooseDonors(peers, voters, (urls, at) => hashOf(urls, request, at, signal), logger)
-    : peers;
+  const donors = await chooseDonors(peers, voters, (urls, at) => repair.hashOf(urls, request, at, signal), logger);
   const problems: string[] = [];
   for (const donor of donors) {
     signal.throwIfAborted();
@@ -78,11 +75,12 @@ export async function fetchDatabase(known: readonly Donor[], options: FetchOptio
 
 /** Fetches a database at a start. Resolves with why that has failed, if it has. */
 export async function fetchWithPatience(options: BootOptions & MemberFiles): Promise<string | undefined> {
-  const { clock, disk, electionMs, logger, layout, log, signal = new AbortController().signal } = options;
+  const { clock, disk, electionMs, logger, layout, log, repair, signal } = options;
+  assert(repair !== undefined, 'only a member that repairs itself fetches a database');
   const { index: indexMin, confState } = log.snapshot;
   const peers = await knownPeers(options);
   const voters = Math.max(peers.length + 1, confState?.voters.length ?? 0);
-  const fetchOptions = { ...options, indexMin, voters, signal };
+  const fetchOptions = { ...options, repair, indexMin, voters };
   // The others read their databases before they respond, and those are about as large as this one.
   const untilMs = clock.monotonicMs() + (await sizeOf(disk, layout.databasePath)) / installedBytesPerMsMin;
   for (let attempt = 1; ; attempt++) {
@@ -127,7 +125,7 @@ async function makeRoom(options: FetchOptions): Promise<void> {
 }
 
 async function requireSpace({ repair, layout }: FetchOptions, bytes: number): Promise<void> {
-  const missingBytes = bytes + spareBytes - ((await repair?.freeBytes?.()) ?? Number.POSITIVE_INFINITY);
+  const missingBytes = bytes + spareBytes - (await repair.freeBytes());
   if (missingBytes <= 0) return;
   const advice = `free at least ${Math.ceil(missingBytes / 2 ** 20)} MiB`;
   throw new Error(`the disk of ${layout.snapDirectory} has too little space for another database: ${advice}`);
@@ -144,7 +142,7 @@ async function fetchFrom(donor: Donor, sent: AsyncIterable<Uint8Array>, options:
     const chunks = withoutHash(sent, options);
     const path = await saveReceivedDatabase(disk, layout.snapDirectory, uncheckedIndex, chunks);
     const { index, ...stored } = await readUsable(disk, path, log.memberId, indexMin, true);
-    const listed = stored.isVersioned ? undefined : await options.repair?.membersOf?.(donor.peerUrls);
+    const listed = stored.isVersioned ? undefined : await options.repair.membersOf(donor.peerUrls);
     if (listed) await correctFetchedMembers(disk, path, stored, listed);
     await disk.rename(path, layout.fetchedPath);
     await disk.syncDirectory(layout.snapDirectory);

@@ -21,32 +21,24 @@ export interface RepairOptions {
    * stays silent, and soon after `signal` is aborted.
    */
   fetchDatabase(urls: readonly string[], request: DatabaseRequest, signal: AbortSignal): AsyncIterable<Uint8Array>;
-  /**
-   * Gets the hash of a member's keys at a revision, or at its current one for 0. Rejects like `fetchDatabase`. Without
-   * it, the members are not compared before one gives its database.
-   */
-  hashOf?(
-    urls: readonly string[],
-    request: DatabaseRequest,
-    revision: number,
-    signal: AbortSignal,
-  ): Promise<MemberHash>;
-  /** The members as that member lists them. Without it, those in its database are trusted. */
-  membersOf?(urls: readonly string[]): Promise<readonly ClusterMember[]>;
-  /** The free space on the disk of the database. Without it, the space is not checked. */
-  freeBytes?(): Promise<number>;
+  /** Gets the hash of a member's keys at a revision, or at its current one for 0. Rejects like `fetchDatabase`. */
+  hashOf(urls: readonly string[], request: DatabaseRequest, revision: number, signal: AbortSignal): Promise<MemberHash>;
+  /** The members as that member lists them. */
+  membersOf(urls: readonly string[]): Promise<readonly ClusterMember[]>;
+  /** The free space on the disk of the database. */
+  freeBytes(): Promise<number>;
   /** Whether a database that a majority has outvoted stays in place, as it does without `--auto-replace`. */
-  readonly keepsOutvoted?: boolean;
-  /** Whether an empty data directory is on the disk that is meant for it. Without it, that is not assumed. */
-  isMounted?(): Promise<boolean>;
+  readonly keepsOutvoted: boolean;
+  /** Whether an empty data directory is on the disk that is meant for it. */
+  isMounted(): Promise<boolean>;
   /** Why the member is opened again, after an end of the kind `damaged`. */
   readonly damage?: Damage | undefined;
   /** The peer URLs of other members, in case the member's own files name none that responds. */
-  readonly knownPeerUrls?: readonly (readonly string[])[];
+  readonly knownPeerUrls: readonly (readonly string[])[];
   /** Whether only `knownPeerUrls` are asked, because the stored URLs may be those of another cluster by now. */
-  readonly ignoresStoredUrls?: boolean;
+  readonly ignoresStoredUrls: boolean;
   /** Repairs within 24 hours; 3 by default. A disk that keeps damaging data needs an operator. */
-  readonly repairsMax?: number;
+  readonly repairsMax?: number | undefined;
   /** The command that restores the cluster from its backups, for the error if no member can help. */
   readonly restoreCommand?: string | undefined;
 }

@@ -51,7 +51,7 @@ export async function openDetachedState(path: string, options: DetachedStateOpti
       databaseCacheBytes: sharing.bytesMax(limits.pageCache),
       unsafeNoFsync: true,
     },
-    { expired: nothing, checkpoint: async () => {}, fail },
+    { expired: nothing, checkpoint: async () => {}, usesCheckpoints: () => true, writeAhead: nothing, fail },
   );
   const { index, term } = state.consistentIndex;
   const voters = state.membership.voters().map(({ id }) => id);

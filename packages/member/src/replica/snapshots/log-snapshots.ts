@@ -174,7 +174,7 @@ export class LogSnapshots {
     const [least, bytesPerSegment, reservedBytes] = lagging.isEmpty
       ? [0, bytesPerAbsentSegment, walDirectory ? 0 : state.sizeBytes + spareDiskBytesMin]
       : [laggingSegmentsMin, bytesPerLaggingSegment, 0];
-    const freeBytes = (await freeLogBytes?.().catch(() => 0)) ?? Number.POSITIVE_INFINITY;
+    const freeBytes = await freeLogBytes().catch(() => 0);
     const usableBytes = Math.max(0, freeBytes - reservedBytes);
     return least + Math.floor(Math.min(state.sizeBytes / bytesPerSegment, usableBytes / defaultSegmentBytes));
   }

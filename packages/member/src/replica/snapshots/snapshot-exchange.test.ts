@@ -7,8 +7,7 @@ import { SnapshotExchange } from './snapshot-exchange.ts';
 /** Nobody finds damage by scrubbing, so that only a transfer can. */
 class UnscrubbedCluster extends RepairingCluster {
   override optionsOf(member: TestMember): MemberOptions {
-    const { scrubBytesPerSecond: _, ...options } = super.optionsOf(member);
-    return options;
+    return { ...super.optionsOf(member), scrubBytesPerSecond: 0 };
   }
 }
 

@@ -53,7 +53,7 @@ export class Abstention {
     this.#options = options;
     const membersOf = async (id: bigint) => {
       const listed = booted.state.membership.get(id) ?? booted.bootstrap.members.find((each) => each.id === id);
-      return (await options.membersOf?.(transport.urlsOf(id) ?? listed?.peerUrls ?? [])) ?? [];
+      return options.membersOf(transport.urlsOf(id) ?? listed?.peerUrls ?? []);
     };
     this.#views = new PeerViews({ clock, logger, membersOf, onResponse: () => this.#release() });
     options.positions.onResponse = () => this.#release();
@@ -127,8 +127,8 @@ export class Abstention {
    * voters. So both ask before they take part in an election in a cluster that has had a leader. It is then repeated.
    */
   #hasAsked(peerId: bigint, logTerm: number): boolean {
-    const { membersOf, booted, node, guard } = this.#options;
-    if (!(guard.isNew || booted.recovery.log.doubt) || logTerm <= foundingTerm || !membersOf) return true;
+    const { booted, node, guard } = this.#options;
+    if (!(guard.isNew || booted.recovery.log.doubt) || logTerm <= foundingTerm) return true;
     const known = guard.isNew ? [...booted.bootstrap.members, ...booted.state.membership.list()] : [];
     const otherIds = known.map(({ id }) => id).filter((id) => id !== node.id);
     void this.#views.ask(peerId, otherIds);

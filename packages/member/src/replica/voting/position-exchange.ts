@@ -65,13 +65,12 @@ export class PositionExchange {
   }
 
   start(): void {
-    if (this.#options.positionsOf) this.#periodic.every(lookMs, () => this.#look());
+    this.#periodic.every(lookMs, () => this.#look());
   }
 
   async stop(): Promise<void> {
-    const { lifecycle, positionsOf } = this.#options;
     this.#periodic.stop();
-    if (!positionsOf || lifecycle.isAt('failed')) return;
+    if (this.#options.lifecycle.isAt('failed')) return;
     this.#noteFollowers();
     await Promise.all(this.#outdatedIds().map((id) => this.#request(id, lastLookMs)));
     await this.#seen.save();
@@ -99,8 +98,8 @@ export class PositionExchange {
 
   /** Whether the log may have been rolled back without the member knowing. */
   get #isUnchecked(): boolean {
-    const { lifecycle, booted, positionsOf } = this.#options;
-    return positionsOf !== undefined && !this.#isNew && !lifecycle.isAt('published') && !booted.recovery.log.doubt;
+    const { lifecycle, booted } = this.#options;
+    return !this.#isNew && !lifecycle.isAt('published') && !booted.recovery.log.doubt;
   }
 
   async #look(): Promise<void> {
@@ -152,7 +151,7 @@ export class PositionExchange {
     const { positionsOf, transport, booted, node } = this.#options;
     let text: string | undefined;
     try {
-      text = await positionsOf?.(transport.urlsOf(id) ?? booted.state.membership.get(id)?.peerUrls ?? [], timeoutMs);
+      text = await positionsOf(transport.urlsOf(id) ?? booted.state.membership.get(id)?.peerUrls ?? [], timeoutMs);
     } catch {
       this.#failed.add(id);
       return;

@@ -3,6 +3,7 @@ import { exponentialBackoffMs, mark, type Timer } from '@quorate/ports';
 import type { ClusterMember } from '@quorate/snapshot/cluster';
 import type { BootedMember } from '../../boot/open-state.ts';
 import { fetchDatabase } from '../../boot/repair/fetch-database.ts';
+import type { RepairOptions } from '../../boot/repair/repair-options.ts';
 import type { MemberEnd } from '../../replica/lifecycle.ts';
 import type { MemberOptions } from '../../replica/member-options.ts';
 import type { LogSnapshots } from '../../replica/snapshots/log-snapshots.ts';
@@ -77,7 +78,7 @@ export class DamageResponse {
     this.#withdraw ??= declareUnfit('its database is damaged');
     if (repair === undefined || this.#fetching || (booted.state.damage.isOutvoted && repair.keepsOutvoted)) return;
     mark('a running member fetches a database');
-    this.#fetching = this.#fetch(damage).then(
+    this.#fetching = this.#fetch(damage, repair).then(
       () => this.#endWhenSpared(booted.state.damage.found ?? damage, clock.monotonicMs() + neededMsMax),
       (error) => {
         this.#fetching = undefined;
@@ -117,7 +118,7 @@ export class DamageResponse {
     return turn !== 2 * rank || countConnected(others) <= voters.length / 2;
   }
 
-  async #fetch({ trustedIds }: Damage): Promise<void> {
+  async #fetch({ trustedIds }: Damage, given: RepairOptions): Promise<void> {
     const { booted, snapshots } = this.#parts;
     const { membership } = booted.state;
     // From here on the member keeps its log, as long as that fits into memory.
@@ -127,7 +128,7 @@ export class DamageResponse {
     // The trusted members may all have been replaced since, with their own data.
     const peers = trusted.length > 0 ? trusted : others;
     const wanted = { indexMin: snapshots.snapshotIndex, voters: membership.voters().length };
-    const repair = this.#options.repair && { ...this.#options.repair, ignoresStoredUrls: this.#parts.isRedirected() };
+    const repair = { ...given, ignoresStoredUrls: this.#parts.isRedirected() };
     await fetchDatabase(peers, { ...this.#options, ...booted, ...wanted, repair, signal: this.#stopped.signal });
   }
 }

@@ -29,6 +29,8 @@ function cluster(
     isReachable: (id) => !down.includes(id),
     isDamaged: () => false,
     isCorrupt: () => false,
+    mayBeRight: () => false,
+    possibleEtcds35: () => [],
     countConnected: (some) => some.filter(({ id }) => !down.includes(id)).length,
     propose: async (proposed) => {
       const change = membershipChangeOf(ConfChange.create(proposed));

@@ -28,9 +28,9 @@ export interface ReplacementsOptions
   /** Whether the alarm CORRUPT is raised for a member or, with id 0, for the whole cluster. */
   readonly isCorrupt: (id: bigint) => boolean;
   /** Whether a member was found to have other keys, and no majority has outvoted it. */
-  readonly mayBeRight?: (id: bigint) => boolean | Promise<boolean>;
+  readonly mayBeRight: (id: bigint) => boolean | Promise<boolean>;
   /** The members that may run etcd 3.5, which refuses a second learner whatever `learnersMax` says. */
-  readonly possibleEtcds35?: () => readonly ClusterMember[];
+  readonly possibleEtcds35: () => readonly ClusterMember[];
   /** How many of the members have been connected for some seconds, this one included. */
   readonly countConnected: (members: readonly ClusterMember[]) => number;
 }
@@ -79,7 +79,7 @@ export class Replacements {
     await barrier();
     // A member that still runs is refused below for that, so nobody needs to be asked about it.
     const mayBeRight =
-      membership.get(claimed.id) && (isReachable(claimed.id) || (await this.#options.mayBeRight?.(claimed.id)));
+      membership.get(claimed.id) && (isReachable(claimed.id) || (await this.#options.mayBeRight(claimed.id)));
     const lost = { ...claimed, isLearner: (membership.get(claimed.id) ?? claimed).isLearner };
     const successor = successorOf(lost);
     const added = membership.get(successor.id);
@@ -122,7 +122,7 @@ export class Replacements {
       throw new MemberError('too-many-learners', { detail: 'promote or remove a learner, or raise --max-learners' });
     }
     // The lost member is removed first, so what it ran does not matter.
-    const etcd = possibleEtcds35?.().find(({ id }) => id !== lost.id);
+    const etcd = possibleEtcds35().find(({ id }) => id !== lost.id);
     if (etcd === undefined) return learnersMax;
     if (learners.length === 0) return 1;
     const detail = `${labelOf(etcd)} may run etcd 3.5, which allows only one learner: start it with Quorate, or promote or remove a learner`;
