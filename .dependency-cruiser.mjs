@@ -49,7 +49,7 @@ const layerRules = Object.entries(layers).flatMap(([name, below]) => [
     name: `layer-${name}`,
     comment: `packages/${name} may only depend on: ${below.join(', ') || 'nothing in this repository'}`,
     severity: 'error',
-    from: { path: `^packages/${name}/src/`, pathNot: '\\.(test|bench)\\.ts$|/testdata/|/bench/|/e2e/' },
+    from: { path: `^packages/${name}/src/`, pathNot: '\\.(test|bench)\\.ts$|/testdata/|/bench/|/fuzz/|/e2e/' },
     to: {
       path: '^(packages|apps|tools)/',
       pathNot: [folder([name, ...below]), ...(name === 'client' ? ['^apps/server/src/index'] : [])],
@@ -59,7 +59,7 @@ const layerRules = Object.entries(layers).flatMap(([name, below]) => [
     name: `layer-${name}-tests`,
     comment: `tests of packages/${name} may use its own layers and the simulated and real ports`,
     severity: 'error',
-    from: { path: `^packages/${name}/.*(\\.(test|bench)\\.ts$|/testdata/|/bench/)` },
+    from: { path: `^packages/${name}/.*(\\.(test|bench)\\.ts$|/testdata/|/bench/|/fuzz/)` },
     to: { path: '^(packages|apps)/', pathNot: folder([name, ...below, ...forTests]) },
   },
 ]);

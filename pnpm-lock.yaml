@@ -512,6 +512,9 @@ importers:
 
   packages/http2:
     devDependencies:
+      '@quorate/ports':
+        specifier: workspace:*
+        version: link:../ports
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
@@ -763,6 +766,9 @@ importers:
       '@quorate/http2':
         specifier: workspace:*
         version: link:../../packages/http2
+      '@quorate/ports':
+        specifier: workspace:*
+        version: link:../../packages/ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../../packages/protocol
@@ -837,6 +843,9 @@ importers:
       '@quorate/node-ports':
         specifier: workspace:*
         version: link:../../packages/node-ports
+      '@quorate/ports':
+        specifier: workspace:*
+        version: link:../../packages/ports
       '@quorate/protocol':
         specifier: workspace:*
         version: link:../../packages/protocol

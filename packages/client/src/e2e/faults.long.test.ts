@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
+import { SeededRandom } from '@quorate/ports/simulated';
 import { describe, expect, it, vi } from 'vitest';
 import { EtcdClient } from '../client.ts';
 import { isEtcdError } from '../errors/etcd-error.ts';
@@ -13,7 +14,6 @@ import {
   oneFault,
   quickKeepalive,
   quickKeepaliveArgs,
-  randomOf,
   seedFor,
   wreak,
 } from './faults.ts';
@@ -41,7 +41,7 @@ const servers = serversUnderTest().filter((kind) => kind === 'etcd' || kind === 
 describe.each(servers)('with faults, on %s', (kind) => {
   const faultsAt = (test: string, place: Omit<FaultPlace, 'random'>): FaultPlace => ({
     ...place,
-    random: randomOf(seedFor(test)),
+    random: new SeededRandom(seedFor(test)),
   });
   const startServer = () => ServerProcess.start(kind, { args: quickKeepaliveArgs });
 

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import type { SeededRandom } from '@quorate/ports/simulated';
 import type { ClientOptions } from '../connection/client-options.ts';
 import type { ServerProcess } from './server-process.ts';
 import type { TcpProxy } from './tcp-proxy.ts';
@@ -10,15 +11,6 @@ export const quickKeepalive: Omit<ClientOptions, 'endpoints'> = {
   connectTimeoutMs: Number.POSITIVE_INFINITY,
 };
 export const quickKeepaliveArgs = ['--grpc-keepalive-min-time', '100ms'];
-
-/** A random number generator with a seed (linear congruential). It returns the same numbers on every machine. */
-export function randomOf(seed: number): (below: number) => number {
-  let state = seed >>> 0;
-  return (below) => {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return Math.floor((state / 2 ** 32) * below);
-  };
-}
 
 /**
  * The seed for a test's faults: `QUORATE_CLIENT_SEED` (an integer) if set, otherwise a new one. It is printed so that a
@@ -56,23 +48,22 @@ export const networkFaults: readonly ((proxy: TcpProxy) => Promise<void>)[] = [
 export interface FaultPlace {
   readonly proxies: readonly TcpProxy[];
   readonly servers: readonly ServerProcess[];
-  /** Returns a random integer below a number. */
-  readonly random: (below: number) => number;
+  readonly random: SeededRandom;
 }
 
 /** Injects one fault, and returns when it is over. */
 export async function oneFault({ proxies, servers, random }: FaultPlace): Promise<void> {
-  const victim = random(networkFaults.length + 1);
+  const victim = random.below(networkFaults.length + 1);
   const fault = networkFaults[victim];
-  const proxy = proxies[random(proxies.length)];
+  const proxy = proxies[random.below(proxies.length)];
   if (fault !== undefined && proxy !== undefined) await fault(proxy);
-  else await servers[random(servers.length)]?.restart(random(200));
+  else await servers[random.below(servers.length)]?.restart(random.below(200));
 }
 
 /** Injects one fault after another until the signal fires. Afterwards, everything works again. */
 export async function wreak(place: FaultPlace, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
-    await delay(100 + place.random(200));
+    await delay(100 + place.random.below(200));
     await oneFault(place);
   }
 }

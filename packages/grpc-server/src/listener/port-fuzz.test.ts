@@ -1,4 +1,5 @@
 import { connect } from 'node:net';
+import { SeededRandom } from '@quorate/ports/simulated';
 import { PutRequest, services } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { GrpcJsClient } from '../testdata/grpc-js-client.ts';
@@ -10,17 +11,6 @@ const { MemberList } = services['etcdserverpb.Cluster'];
 
 /** Number of connections to try. Set the variable for a longer run, and `QUORATE_SEED` for another. */
 const connections = Number(process.env.PORT_FUZZ_CONNECTIONS ?? 400);
-
-/** mulberry32: small, and produces the same sequence on every machine. */
-function random(seed: number): () => number {
-  let state = seed;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), 1 | state);
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  };
-}
 
 const put = PutRequest.encode(PutRequest.create({ key: Buffer.from('k'), value: Buffer.alloc(40, 'v') }));
 const conversations = [
@@ -46,31 +36,31 @@ const conversations = [
 ];
 
 /** Changes, drops or repeats some bytes of a conversation. */
-function damage(original: Buffer, next: () => number): Buffer {
+function damage(original: Buffer, random: SeededRandom): Buffer {
   let bytes = Buffer.from(original);
-  for (let changes = Math.floor(next() * 6); changes > 0; changes--) {
-    const at = Math.floor(next() * bytes.length);
-    const until = Math.min(bytes.length, at + 1 + Math.floor(next() * 30));
-    const kind = next();
-    if (kind < 0.6) bytes[at] = Math.floor(next() * 256);
-    else if (kind < 0.8) bytes = Buffer.concat([bytes.subarray(0, at), bytes.subarray(until)]);
+  for (let changes = random.below(6); changes > 0; changes--) {
+    const at = random.below(bytes.length || 1);
+    const until = Math.min(bytes.length, at + 1 + random.below(30));
+    const kind = random.below(10);
+    if (kind < 6) bytes[at] = random.below(256);
+    else if (kind < 8) bytes = Buffer.concat([bytes.subarray(0, at), bytes.subarray(until)]);
     else bytes = Buffer.concat([bytes.subarray(0, until), bytes.subarray(at)]);
   }
   return bytes;
 }
 
 /** Sends bytes in pieces, then closes the connection, cleanly or not. */
-function talk(bytes: Buffer, next: () => number): Promise<void> {
+function talk(bytes: Buffer, random: SeededRandom): Promise<void> {
   return new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1');
     socket.on('error', () => {}).on('close', () => resolve());
     socket.resume();
-    const cut = Math.floor(next() * bytes.length);
+    const cut = random.below(bytes.length || 1);
     socket.write(bytes.subarray(0, cut));
     setImmediate(() => {
       if (socket.destroyed) return;
       socket.write(bytes.subarray(cut));
-      setTimeout(() => socket.destroy(), next() * 10);
+      setTimeout(() => socket.destroy(), random.below(10));
     });
   });
 }
@@ -78,12 +68,10 @@ function talk(bytes: Buffer, next: () => number): Promise<void> {
 it('the server survives any input and keeps nothing of it', async () => {
   const seed = Number(process.env.QUORATE_SEED || 1);
   console.log(`port fuzz: seed ${seed}, ${connections} connections`);
-  const next = random(seed);
+  const random = new SeededRandom(seed);
   await using server = await TestServer.start({ address: { host: '127.0.0.1', port } });
   for (let done = 0; done < connections; done += 20) {
-    const batch = Array.from({ length: 20 }, () =>
-      talk(damage(conversations[Math.floor(next() * conversations.length)] as Buffer, next), next),
-    );
+    const batch = Array.from({ length: 20 }, () => talk(damage(random.pick(conversations), random), random));
     await Promise.all(batch);
   }
   using client = new GrpcJsClient(`127.0.0.1:${port}`);

@@ -1,3 +1,4 @@
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { Http2ClientConnection } from '../connection/client-connection.ts';
 import type { Http2Connection } from '../connection/connection.ts';
 import type { CloseReason } from '../connection/connection-options.ts';
@@ -8,7 +9,6 @@ import { ManualClock } from '../scripted/manual-clock.ts';
 import { parseFrames, requestFields, settingsFrame } from '../scripted/raw-frames.ts';
 import { ScriptedTransport } from '../scripted/scripted-transport.ts';
 import type { Http2Stream, ServerStream, StreamHandler } from '../stream/stream.ts';
-import type { SeededRandom } from './random.ts';
 import { damage, fuzzedRequests, SessionGenerator } from './session-generator.ts';
 
 /** Small limits, so that the fuzzer reaches them. */
@@ -64,7 +64,7 @@ export function makeSession(random: SeededRandom): FuzzCase {
     const step = generator.next();
     steps.push(random.oneIn(damageOnceIn) ? damage(random, step) : step);
   }
-  return { side, steps, handlerSeed: random.next() };
+  return { side, steps, handlerSeed: random.word() };
 }
 
 /**

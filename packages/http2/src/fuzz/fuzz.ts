@@ -1,9 +1,9 @@
+import { SeededRandom } from '@quorate/ports/simulated';
 import { Http2Error } from '../frame/http2-error.ts';
 import type { HeaderField } from '../hpack/header-entry.ts';
 import { HpackDecoder } from '../hpack/hpack-decoder.ts';
 import { HpackEncoder } from '../hpack/hpack-encoder.ts';
 import { type FuzzCase, FuzzedConnection, makeSession, type SessionResult } from './fuzz-connection.ts';
-import { SeededRandom } from './random.ts';
 
 /**
  * Time limit for one session, in milliseconds. Beyond it the fuzzer reports a hang; normal sessions take a millisecond.
@@ -50,7 +50,7 @@ export function fuzzOnce(seed: number): string {
   const random = new SeededRandom(seed);
   const session = makeSession(random);
   const whole = runCut(session, () => Number.POSITIVE_INFINITY);
-  const cuts = new SeededRandom(random.next());
+  const cuts = new SeededRandom(random.word());
   const pieces = runCut(session, () => 1 + cuts.below(30));
   compare(whole, pieces);
   runDisturbed(session, random);
@@ -112,7 +112,7 @@ function fuzzHeaderBlocks(random: SeededRandom): void {
     const decoded = decoder.decode(block, 0, block.length).entries.map((entry) => entry.field);
     if (JSON.stringify(decoded) !== JSON.stringify(fields)) throw new Error('a header list came back changed');
   }
-  const noise = random.bytes(random.below(80));
+  const noise = Buffer.from(random.bytes(random.below(80)));
   try {
     decoder.decode(noise, 0, noise.length);
   } catch (error) {
@@ -122,5 +122,5 @@ function fuzzHeaderBlocks(random: SeededRandom): void {
 
 function randomField(random: SeededRandom): HeaderField {
   const name = random.oneIn(2) ? random.pick(['x-a', 'te', ':path', 'authorization', 'date']) : `n-${random.below(50)}`;
-  return [name, random.bytes(random.pick([0, 1, 5, 40, 2000])).toString('latin1')];
+  return [name, Buffer.from(random.bytes(random.pick([0, 1, 5, 40, 2000]))).toString('latin1')];
 }

@@ -1,3 +1,4 @@
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { Flag, FrameType, frameHeaderBytes } from '../frame/frame.ts';
 import type { HeaderField } from '../hpack/header-entry.ts';
 import { HpackEncoder } from '../hpack/hpack-encoder.ts';
@@ -12,7 +13,6 @@ import {
   uint32,
   windowUpdate,
 } from '../scripted/raw-frames.ts';
-import type { SeededRandom } from './random.ts';
 
 const settingValues = [0, 1, 2, 100, 4096, 16_384, 65_535, 1_000_000, 2 ** 24 - 1, 2 ** 31 - 1, 2 ** 31, 2 ** 32 - 1];
 const names = ['x-a', 'x-b', 'content-type', 'grpc-timeout', 'te', 'cookie', 'authorization', 'content-length', 'host'];
@@ -131,7 +131,7 @@ export class SessionGenerator {
 
   #block(leading: boolean): Buffer {
     const random = this.#random;
-    if (this.#wild && random.oneIn(12)) return random.bytes(random.below(60));
+    if (this.#wild && random.oneIn(12)) return Buffer.from(random.bytes(random.below(60)));
     const fields: HeaderField[] = leading ? this.#leadingFields() : [];
     for (let count = random.below(5); count > 0; count--) fields.push([random.pick(names), random.pick(values)]);
     // A size update also requires a change in the encoder's table, so valid sessions do not contain any.
@@ -180,10 +180,10 @@ export function damage(random: SeededRandom, bytes: Buffer): Buffer {
       // Changes a byte of the frame header.
       const changed = Buffer.from(bytes);
       const place = random.below(frameHeaderBytes);
-      if (place < changed.length) changed[place] = random.next();
+      if (place < changed.length) changed[place] = random.word();
       return changed;
     }
     default:
-      return random.bytes(random.below(64));
+      return Buffer.from(random.bytes(random.below(64)));
   }
 }

@@ -35,6 +35,17 @@ it('accepts only bounds from 1 to 2^32', () => {
   for (const bound of [0, -1, 1.5, 2 ** 32 + 1, Number.NaN]) expect(() => random.below(bound)).toThrow(RangeError);
 });
 
+it('picks each choice, and refuses to pick from none', () => {
+  const random = new SeededRandom(1);
+  expect(new Set(Array.from({ length: 50 }, () => random.pick(['a', 'b', 'c']))).size).toBe(3);
+  expect(() => random.pick([])).toThrow(RangeError);
+});
+
+it('takes a chance of 0 percent never, and one of 100 always', () => {
+  const random = new SeededRandom(1);
+  for (let i = 0; i < 1_000; i++) expect([random.chance(0), random.chance(100)]).toEqual([false, true]);
+});
+
 it('gives bytes', () => {
   expect(new SeededRandom(3).bytes(32)).toEqual(new SeededRandom(3).bytes(32));
   expect(new Set(new SeededRandom(3).bytes(1_000)).size).toBeGreaterThan(200);

@@ -65,6 +65,16 @@ export class SeededRandom implements Random {
   oneIn(times: number): boolean {
     return this.below(times) === 0;
   }
+
+  /** True with a probability of `percent` percent. */
+  chance(percent: number): boolean {
+    return this.below(100) < percent;
+  }
+
+  /** One of the choices. Throws a `RangeError` if there is none. */
+  pick<T>(choices: readonly T[]): T {
+    return choices[this.below(choices.length)] as T;
+  }
 }
 
 function rotate(word: number, by: number): number {

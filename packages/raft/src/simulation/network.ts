@@ -1,5 +1,5 @@
+import type { SeededRandom } from '@quorate/ports/simulated';
 import { MessageType, type RaftMessage } from '@quorate/protocol';
-import type { SeededRandom } from './seeded-random.ts';
 
 /** Maximum number of messages in flight. Real networks are limited too, and further messages would only get older. */
 const inFlightMax = 64;

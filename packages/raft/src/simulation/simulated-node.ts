@@ -1,3 +1,4 @@
+import type { SeededRandom } from '@quorate/ports/simulated';
 import {
   type ConfState,
   type Entry,
@@ -16,7 +17,6 @@ import { RaftError } from '../raft-error.ts';
 import { RawNode, raftOf } from '../raw-node.ts';
 import { MemoryStorage } from '../storage/memory-storage.ts';
 import { contentOf, type Safety } from './safety.ts';
-import type { SeededRandom } from './seeded-random.ts';
 
 /** While processing a Ready, the process dies at each of three points with a probability of one in this number. */
 const diesOneIn = 150;

@@ -1,3 +1,4 @@
+import { SeededRandom } from '@quorate/ports/simulated';
 import { ConfChangeTransition, ConfChangeType, type RaftMessage, type RaftSnapshot } from '@quorate/protocol';
 import type { RaftConfig } from '../config.ts';
 import type { Raft } from '../core/raft.ts';
@@ -5,7 +6,6 @@ import { RaftError } from '../raft-error.ts';
 import { isJoint } from '../tracker/configuration.ts';
 import { isSnapshot, Network } from './network.ts';
 import { Safety } from './safety.ts';
-import { SeededRandom } from './seeded-random.ts';
 import { type Outlet, SimulatedNode } from './simulated-node.ts';
 
 /** The index from which all nodes start. It is above 0, so that a snapshot precedes the log, as after a restore. */

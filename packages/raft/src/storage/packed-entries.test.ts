@@ -1,7 +1,7 @@
+import { SeededRandom } from '@quorate/ports/simulated';
 import type { Entry } from '@quorate/protocol';
 import { expect, it } from 'vitest';
 import { fittingCount } from '../message/entry-size.ts';
-import { SeededRandom } from '../simulation/seeded-random.ts';
 import { members, snapshotOf } from '../testing/group.ts';
 import { MemoryStorage } from './memory-storage.ts';
 
@@ -19,7 +19,7 @@ it.each([1, 2, 3, 4, 5])('a storage returns what was appended, whatever is commi
   const storage = new MemoryStorage();
   const handedOut: [Entry[], Entry[]][] = [];
   let [model, compacted, term, copies] = [[] as Entry[], 0, 1, 0];
-  const someIndex = () => compacted + 1 + random.below(model.length);
+  const someIndex = () => compacted + 1 + random.below(model.length || 1);
   for (let step = 0; step < 2_000; step++) {
     const action = random.below(100);
     if (action < 55 || model.length === 0) {

@@ -1,14 +1,14 @@
+import { SeededRandom } from '@quorate/ports/simulated';
 import { PutRequest, PutResponse, RangeRequest, RangeResponse, ResponseHeader, TxnRequest } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { keyOf, value } from './keys.ts';
-import { RandomNumbers } from './random-numbers.ts';
 import { checkAnswer, FillMaker, RequestMaker } from './request-maker.ts';
 
 const requests = 10_000;
 const keyCount = 100_000;
 
 function make(work: 'put-many' | 'mixed', seed: number) {
-  const maker = new RequestMaker(work, keyCount, new RandomNumbers(seed));
+  const maker = new RequestMaker(work, keyCount, new SeededRandom(seed));
   return Array.from({ length: requests }, () => maker.next());
 }
 

@@ -1,3 +1,4 @@
+import type { SeededRandom } from '@quorate/ports/simulated';
 import {
   PutRequest,
   PutResponse,
@@ -11,7 +12,6 @@ import type { GeneratedWork } from '../scenarios/scenario.ts';
 import { frameMessage } from '../servers/etcd-call.ts';
 import { mixedReadShare } from './generator-task.ts';
 import { keyOf, overwriteKey, patternBytes, theKey, value } from './keys.ts';
-import type { RandomNumbers } from './random-numbers.ts';
 
 const kv = services['etcdserverpb.KV'];
 
@@ -42,9 +42,9 @@ const range = template(frameMessage(RangeRequest.encode(RangeRequest.create({ ke
 export class RequestMaker implements RequestSource {
   readonly #work: GeneratedWork;
   readonly #keys: number;
-  readonly #random: RandomNumbers;
+  readonly #random: SeededRandom;
 
-  constructor(work: GeneratedWork, keys: number, random: RandomNumbers) {
+  constructor(work: GeneratedWork, keys: number, random: SeededRandom) {
     this.#work = work;
     this.#keys = keys;
     this.#random = random;

@@ -1,8 +1,8 @@
+import { SeededRandom } from '@quorate/ports/simulated';
 import { LatencyHistogram } from '../statistics/latency-histogram.ts';
 import { CallLoop } from './call-loop.ts';
 import type { GeneratorReport, GeneratorTask } from './generator-task.ts';
 import { openConnection } from './open-connection.ts';
-import { RandomNumbers } from './random-numbers.ts';
 import { RequestMaker } from './request-maker.ts';
 
 /** Keeps every stream of every connection busy, and measures the answers between the warm-up and the end. */
@@ -12,7 +12,7 @@ export async function runCalls(task: Extract<GeneratorTask, { kind: 'calls' }>):
     (_, index) => task.endpoints[index % task.endpoints.length] as string,
   );
   const connections = await Promise.all(endpoints.map(openConnection));
-  const maker = new RequestMaker(task.work, task.keys, new RandomNumbers(task.seed));
+  const maker = new RequestMaker(task.work, task.keys, new SeededRandom(task.seed));
   const histogram = new LatencyHistogram();
   const fromMs = performance.now() + task.warmUpSeconds * 1000;
   const untilMs = fromMs + task.seconds * 1000;

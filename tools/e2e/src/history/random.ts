@@ -1,12 +1,9 @@
-/** Random numbers in [0, 1) that depend only on the seed (Mulberry32). */
+import { SeededRandom } from '@quorate/ports/simulated';
+
+/** Like `Math.random`, but the numbers depend only on the seed. */
 export function randomOf(seed: number): () => number {
-  let state = seed;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), 1 | state);
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  };
+  const random = new SeededRandom(seed);
+  return () => random.word() / 2 ** 32;
 }
 
 /** `QUORATE_SEED`, or 1. It is printed, although how calls and faults overlap also depends on the machine. */

@@ -17,12 +17,12 @@ const longPauseMs = 65_000;
 /** The real gRPC proxy between the members and clients that check their reads, watches, leases and elections. */
 export const workload: WorkloadKind = {
   settings: (random) => ({
-    members: pick(random, [1, 3, 3, 3, 3]),
+    members: random.pick([1, 3, 3, 3, 3]),
     thinkMsMax: 1_000,
     faultsMs: 15_000 + random.below(10_000),
     outage: 0,
     // The time goes to the proxy, and not to the members' disks.
-    snapshotEntries: pick(random, [100, 300]),
+    snapshotEntries: random.pick([100, 300]),
     walSegmentBytes: 512 * 1024,
     databaseCacheBytes: 4 * 2 ** 20,
     batchIntervalMs: 500,
@@ -54,8 +54,8 @@ class ProxyWorkload implements Workload {
     this.#run = {
       ...parts,
       flags,
-      valueBytesMax: pick(random, [1, 1, 8_000]),
-      thinkMsMax: pick(random, [50, 100, 400]),
+      valueBytesMax: random.pick([1, 1, 8_000]),
+      thinkMsMax: random.pick([50, 100, 400]),
       leaseKeys: [],
     };
   }
@@ -63,21 +63,21 @@ class ProxyWorkload implements Workload {
   start(): void {
     const [run, random] = [this.#run, this.#random];
     run.cluster.trace.tell('run', () => `proxies: ${JSON.stringify(run.flags)}`);
-    const names = pick(random, [['proxy1'], ['proxy1', 'proxy2']]);
+    const names = random.pick([['proxy1'], ['proxy1', 'proxy2']]);
     this.#proxies = names.map((name) => new SimulatedProxy(run, name, run.flags));
     const make = (
       count: number,
       name: string,
       kind: new (...args: [ProxyRun, string, SimulatedProxy]) => ProxyClient,
-    ) => Array.from({ length: count }, (_, at) => new kind(run, `${name}${at + 1}`, pick(random, this.#proxies)));
+    ) => Array.from({ length: count }, (_, at) => new kind(run, `${name}${at + 1}`, random.pick(this.#proxies)));
     this.#clients = [
       ...make(2 + random.below(2), 'proxied', ProxyKeyClient),
       ...make(1 + random.below(3), 'watching', ProxyWatchClient),
       ...make(1 + random.below(2), 'renewing', ProxyLeaseClient),
-      ...make(pick(random, [0, 0, 2]), 'candidate', ProxyElectionClient),
+      ...make(random.pick([0, 0, 2]), 'candidate', ProxyElectionClient),
     ];
     for (const client of this.#clients) client.start();
-    this.#troubleLater(pick(random, [20_000, 100_000]));
+    this.#troubleLater(random.pick([20_000, 100_000]));
   }
 
   async finish(): Promise<void> {
@@ -114,14 +114,10 @@ class ProxyWorkload implements Workload {
     this.#run.cluster.clock.setTimer(random.below(intervalMsMax), () => {
       if (this.#run.network.isHealed) return;
       this.#troubleLater(intervalMsMax);
-      const proxy = pick(random, this.#proxies);
+      const proxy = random.pick(this.#proxies);
       const mayLoseLease = this.#run.flags.leasingPrefix !== '' && this.#proxies.length > 1;
       if (random.oneIn(4)) proxy.restart();
       else proxy.pause(mayLoseLease && random.oneIn(6) ? longPauseMs : random.below(4_000));
     });
   }
-}
-
-function pick<T>(random: SeededRandom, choices: readonly T[]): T {
-  return choices[random.below(choices.length)] as T;
 }

@@ -10,7 +10,7 @@ export function isGenerated(path: string): boolean {
 
 /** Whether a file is only used by tests, benchmarks or development tools. */
 export function isTestCode(path: string): boolean {
-  return /\.(test|bench)\.ts$|\/(testdata|bench|e2e|traces)\//.test(path) || path.startsWith('tools/e2e/');
+  return /\.(test|bench)\.ts$|\/(testdata|bench|fuzz|e2e|traces)\//.test(path) || path.startsWith('tools/e2e/');
 }
 
 /** The folder of the package that a file belongs to (`packages/raft`), or `undefined`. */
