@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { runPlanted, sourcesWith } from './plant.ts';
 
 const file = 'tools/simulator/src/mutants/mutation-table.ts';
-const check = `import { mutationTable } from './${file}'; process.exit(mutationTable([]).startsWith('# Bugs') ? 0 : 1)`;
+const check = `const { mutationTable } = await import('./${file}'); process.exit(mutationTable([]).startsWith('# Bugs') ? 0 : 1)`;
 const command = `'${process.execPath}' --input-type=module --eval "${check}"`;
 
 it.for([

@@ -36,7 +36,7 @@ export function plant(sources: Sources, loadedPath?: string): Record<string, str
   };
 }
 
-/** Runs a shell command with `sources`, in a process group of its own, so that nothing of a mutant that hangs is left. */
+/** Runs a shell command with `sources`, in a process group of its own, so that a mutant that hangs leaves nothing. */
 export async function runPlanted(command: string, sources: Sources, timeoutMs: number): Promise<Trial> {
   const folder = mkdtempSync(join(tmpdir(), 'mutant-'));
   const [loadedPath, outputPath] = [join(folder, 'loaded'), join(folder, 'output')];
