@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { Cluster } from '../../../../tools/e2e/src/process/cluster.ts';
 import { MemberProcess } from '../../../../tools/e2e/src/process/member-process.ts';
 import { EtcdClient } from '../client.ts';
 import type { ClientOptions } from '../connection/client-options.ts';
@@ -43,9 +44,9 @@ export class ServerProcess implements AsyncDisposable {
   /** Starts a member for each of the options, and waits until all answer. */
   static async cluster(kind: ServerKind, all: readonly ServerOptions[]): Promise<readonly ServerProcess[]> {
     const servers = await Promise.all(all.map((options) => ServerProcess.#prepare(kind, options)));
-    for (const server of servers) server.#member.start(servers.map((each) => each.#member));
+    const members = servers.map((server) => server.#member);
     try {
-      await Promise.all(servers.map((server) => server.ready()));
+      await Cluster.of(members, () => Promise.all(servers.map((server) => server.ready())));
     } catch (error) {
       await Promise.all(servers.map((server) => server[Symbol.asyncDispose]()));
       throw error;

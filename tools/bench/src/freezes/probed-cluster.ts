@@ -3,9 +3,9 @@ import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { services } from '@quorate/protocol';
+import { Cluster } from '../../../e2e/src/process/cluster.ts';
 import { MemberProcess } from '../../../e2e/src/process/member-process.ts';
-import { LoadError } from '../load/load-result.ts';
-import { statusOf } from '../servers/cluster.ts';
+import { leaderOf } from '../servers/cluster.ts';
 import { Connection } from './connection.ts';
 import type { LongestTurn } from './turn-probe.ts';
 
@@ -49,20 +49,20 @@ export class ProbedCluster implements AsyncDisposable {
       flags.push(...(await prepare(member)));
       members.push(member);
     }
-    for (const member of members) member.start(members);
-    await leaderOf(members);
+    await Cluster.of(members, () => leaderOf(members, leaderMsMax));
     return new ProbedCluster(members);
   }
 
   /** A connection to the leader. */
   async leader(): Promise<Connection> {
-    return this.connections[(await leaderOf(this.members)).at] as Connection;
+    const { endpoint } = await leaderOf(this.members, leaderMsMax);
+    return this.connections[this.members.findIndex((member) => member.endpoint === endpoint)] as Connection;
   }
 
   /** Runs a case while each member has a client that renews a lease, and the leader has one that puts. */
   async measure(run: () => Promise<void>): Promise<Suffering> {
-    const before = await leaderOf(this.members);
-    using putter = new Connection(this.members[before.at]?.endpoint ?? '');
+    const before = await leaderOf(this.members, leaderMsMax);
+    using putter = new Connection(before.endpoint);
     let isRunning = true;
     const ownTurns = monitorEventLoopDelay();
     ownTurns.enable();
@@ -94,7 +94,7 @@ export class ProbedCluster implements AsyncDisposable {
     return {
       cpuMs: Math.max(...turns.map(({ cpuMs }) => cpuMs)),
       tookMs: Math.max(...turns.map(({ tookMs }) => tookMs)),
-      elections: (await leaderOf(this.members)).term - before.term,
+      elections: (await leaderOf(this.members, leaderMsMax)).term - before.term,
       lostLeases,
       ownTurnMs: ownTurns.max / 1e6,
       slowestPutMs: await putting,
@@ -107,17 +107,6 @@ export class ProbedCluster implements AsyncDisposable {
     for (const connection of this.connections) connection[Symbol.dispose]();
     await Promise.all(this.members.map((member) => member[Symbol.asyncDispose]()));
   }
-}
-
-async function leaderOf(members: readonly MemberProcess[]): Promise<{ at: number; term: number }> {
-  for (const untilMs = performance.now() + leaderMsMax; performance.now() < untilMs; await sleep(200)) {
-    const statuses = await Promise.all(members.map(({ endpoint }) => statusOf(endpoint).catch(() => undefined)));
-    const at = statuses.findIndex((status) => status !== undefined && status.header?.memberId === status.leader);
-    const { leader, raftTerm = 0 } = statuses[at] ?? {};
-    if (at >= 0 && statuses.every((status) => status?.leader === leader)) return { at, term: Number(raftTerm) };
-    if (members.some(({ isRunning }) => !isRunning)) break;
-  }
-  throw new LoadError(`the members have no leader\n${members.map(({ log }) => log.tail()).join('\n')}`);
 }
 
 function longestTurnOf({ folder }: MemberProcess): Promise<LongestTurn> {

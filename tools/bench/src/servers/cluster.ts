@@ -1,8 +1,10 @@
 import { mkdtempSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { StatusRequest, type StatusResponse, services } from '@quorate/protocol';
+import { StatusRequest, services } from '@quorate/protocol';
+import { Cluster as MemberCluster } from '../../../e2e/src/process/cluster.ts';
 import { MemberProcess } from '../../../e2e/src/process/member-process.ts';
+import { LoadError } from '../load/load-result.ts';
 import { removeAtEnd } from '../process/clean-up.ts';
 import { type ProcSample, sampleProcesses } from '../process/proc-sample.ts';
 import { credentials } from '../process/run-process.ts';
@@ -28,6 +30,11 @@ export interface ClusterOptions {
   readonly firstPort: number;
 }
 
+interface Leader {
+  readonly endpoint: ClientUrl;
+  readonly term: number;
+}
+
 /** One or more servers, started on empty data directories. Each is a separate process on loopback ports. */
 export class Cluster {
   readonly program: ServerProgram;
@@ -47,16 +54,8 @@ export class Cluster {
     const members = await Promise.all(
       Array.from({ length: options.members }, (_, index) => prepareMember(program, directory, options, index)),
     );
-    for (const member of members) member.start(members);
-    const cluster = new Cluster(program, members, removeDirectory);
-    try {
-      await cluster.leader(readyTimeoutMs);
-    } catch (error) {
-      const tails = members.map(({ log }) => log.tail()).join('\n');
-      await cluster.stop();
-      throw new Error(`${program.program} does not get ready: ${(error as Error).message}\n${tails}`);
-    }
-    return cluster;
+    await MemberCluster.of(members, () => leaderOf(members, readyTimeoutMs));
+    return new Cluster(program, members, removeDirectory);
   }
 
   /** The client endpoints of the running members. */
@@ -75,24 +74,8 @@ export class Cluster {
 
   /** The leader's endpoint, once all running members agree on it. */
   async leader(timeoutMs: number): Promise<ClientUrl> {
-    const untilMs = performance.now() + timeoutMs;
-    let problem = 'no leader';
-    while (performance.now() < untilMs) {
-      if (this.endpoints.length === 0) throw new Error('no member runs');
-      try {
-        const statuses = await Promise.all(
-          this.endpoints.map(async (endpoint) => ({ endpoint, ...(await statusOf(endpoint)) })),
-        );
-        const leaders = new Set(statuses.map(({ leader }) => leader));
-        const found = statuses.find(({ header, leader }) => header?.memberId === leader);
-        if (leaders.size === 1 && found !== undefined) return found.endpoint;
-      } catch (error) {
-        if (!(error instanceof CallError)) throw error;
-        problem = error.message;
-      }
-      await sleep(20);
-    }
-    throw new Error(`${problem} (after ${timeoutMs} ms)`);
+    const running = this.#members.filter(({ isRunning }) => isRunning);
+    return (await leaderOf(running, timeoutMs)).endpoint;
   }
 
   /** Kills one member with SIGKILL. */
@@ -116,9 +99,27 @@ export class Cluster {
   }
 }
 
-/** Asks a member for its status. */
-export function statusOf(endpoint: ClientUrl): Promise<StatusResponse> {
-  return callOnce(endpoint, services['etcdserverpb.Maintenance'].Status, StatusRequest.create());
+/** The leader, once all these members agree on it. Throws a `LoadError` if one has ended, or after `timeoutMs`. */
+export async function leaderOf(members: readonly MemberProcess[], timeoutMs: number): Promise<Leader> {
+  const untilMs = performance.now() + timeoutMs;
+  const statusOf = async ({ endpoint }: MemberProcess) => ({
+    endpoint: endpoint as ClientUrl,
+    ...(await callOnce(endpoint as ClientUrl, services['etcdserverpb.Maintenance'].Status, StatusRequest.create())),
+  });
+  let problem = '';
+  for (; performance.now() < untilMs && members.every(({ isRunning }) => isRunning); await sleep(20)) {
+    try {
+      const statuses = await Promise.all(members.map(statusOf));
+      const found = statuses.find(({ header, leader }) => header?.memberId === leader);
+      if (found && statuses.every(({ leader }) => leader === found.leader)) {
+        return { endpoint: found.endpoint, term: Number(found.raftTerm) };
+      }
+    } catch (error) {
+      if (!(error instanceof CallError)) throw error;
+      problem = `: ${error.message}`;
+    }
+  }
+  throw new LoadError(`the members have no leader${problem}\n${members.map(({ log }) => log.tail()).join('\n')}`);
 }
 
 /** Both programs take the same flags. */

@@ -17,11 +17,16 @@ export class Cluster {
     const members = await Promise.all(
       options.map((each, index) => MemberProcess.prepare({ name: `m${index + 1}`, ...each })),
     );
-    const cluster = new Cluster(members);
     await network?.join(members);
+    return Cluster.of(members, () => Promise.all(members.map((member) => member.ready())));
+  }
+
+  /** Starts members that the caller has prepared, and waits for `ready`. Disposes of them if that fails. */
+  static async of(members: readonly MemberProcess[], ready: () => Promise<unknown>): Promise<Cluster> {
+    const cluster = new Cluster(members);
     for (const member of members) member.start(members);
     try {
-      await Promise.all(members.map((member) => member.ready()));
+      await ready();
     } catch (error) {
       await cluster[Symbol.asyncDispose]();
       throw error;
