@@ -114,7 +114,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
         http,
         readTimeoutMs: config.raftReadTimeoutMs,
         writeTimeoutMs: config.raftWriteTimeoutMs,
-        logger: log.named('peer/transport.ts'),
+        logger: log.named('peer/http-peer-transport.ts'),
         adviceForOutdated: (version, wanted) =>
           adviceOf({ key: 'etcd-outdated/mixed', members: 'it', version, wanted }),
         ...(failpoints ? { failpoints } : {}),

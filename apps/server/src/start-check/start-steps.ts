@@ -44,7 +44,7 @@ export const startSteps = {
     rehearse: [['files', ({ files, config }) => requireLogs(files, config.log.outputs)]],
   },
   tokens: {
-    take: (config: ServerConfig, log: RootLogger) => authOptions(config, log.named('auth/auth-options.ts')),
+    take: (config: ServerConfig, log: RootLogger) => authOptions(config, log.named('auth/token-settings.ts')),
     rehearse: [['keys', requireTokenKeys]],
   },
   backups: {

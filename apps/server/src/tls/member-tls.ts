@@ -21,13 +21,13 @@ export class MemberTls {
   /** Throws a `TlsSetupError`. */
   constructor(config: ServerConfig, log: RootLogger) {
     this.#namesPeers = config.peerTls.allowedCommonNames.length + config.peerTls.allowedHostnames.length > 0;
-    this.peerListener = peerListenerTls(config, log.named('tls/peer'));
-    this.peerDialer = dialerTls(config, 'peer', log.named('tls/peer-dialer'));
+    this.peerListener = peerListenerTls(config, log.named('tls/server-tls.ts', { side: 'peer' }));
+    this.peerDialer = dialerTls(config, 'peer', log.named('tls/client-tls.ts', { side: 'peer' }));
     const { listenClientUrls, listenClientHttpUrls, listenMetricsUrls } = config;
     const clientUrls = [...listenClientUrls, ...listenClientHttpUrls];
     if ([...clientUrls, ...listenMetricsUrls].some(isSecure)) {
-      this.clientListener = clientListenerTls(config, log.named('tls/client'));
-      this.clientDialer = dialerTls(config, 'client', log.named('tls/client-dialer'));
+      this.clientListener = clientListenerTls(config, log.named('tls/server-tls.ts', { side: 'client' }));
+      this.clientDialer = dialerTls(config, 'client', log.named('tls/client-tls.ts', { side: 'client' }));
     } else if (config.clientTls.certFile !== '' || config.clientTls.keyFile !== '') {
       log
         .named('tls/member-tls.ts')

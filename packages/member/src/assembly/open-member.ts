@@ -71,7 +71,7 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     callers: network.callers,
     mounts: machine.mounts,
     peers: network.peers,
-    logger: machine.log.named('recovery/open-or-rejoin.ts'),
+    logger: machine.log.named('boot/boot-member.ts'),
     initialCluster: async () =>
       network.discover ? unlessAborted(network.discover(signal), signal) : settings.initialCluster,
     onFounding: (isFounding) => network.onFounding(isFounding),
@@ -89,7 +89,7 @@ export async function openMember(start: Start): Promise<OpenedMember> {
     measures,
     joiner,
     signal,
-    logger: machine.log.named('member/member.ts'),
+    logger: machine.log.named('assembly/member.ts'),
     remote: network.remote,
     // With a log, this matters only to a founder that crashed before its first entries were written.
     bootstrap: settings.initialCluster.founding ?? withoutFlags,

@@ -100,7 +100,7 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
   await unlessAborted(origin.admit(), signal);
   const isElsewhere = async (id: bigint, urls: readonly string[]) =>
     isReachable(id) && !(await network.peers.view(urls, membersTimeoutMs).catch(() => false));
-  const logger = log.named('assembly/peer-url-update.ts');
+  const logger = log.named('before-serving/peer-url-update.ts');
   const urlUpdate = await PeerUrlUpdate.open({ settings, member, clock, isElsewhere, logger });
   const defragmenting = { clock, databasePath, logger: log.named('defragmentation/defragmenter.ts') };
   const [{ sizeBytes }, { startDefragBytes }] = [member.state, settings];
@@ -169,7 +169,7 @@ function askerOf({ member, fingerprint }: OpenedMember) {
 function corruptionChecks({ settings, machine, network }: Start, opened: OpenedMember): CorruptionChecks {
   const { member, isReachable, runsQuorate, runsEtcd } = opened;
   const { corruptCheckMs, compactHashCheckMs } = settings;
-  const logger = machine.log.named('member/corruption.ts');
+  const logger = machine.log.named('comparison/corruption-checks.ts');
   const { etcd } = network.peers;
   return new CorruptionChecks(member, {
     clock: machine.clock,

@@ -101,7 +101,7 @@ export class MemberBackups {
       sizeBytesMax,
       random,
       adviceOf,
-      logger: log.named('backup/backup-writer.ts'),
+      logger: log.named('writer/backup-writer.ts'),
       source,
       // Unless its keys differ from the others', a damaged member still has the right changes, or fails to read them.
       isResponsible: () => member.leadership.isLeader && !damage.isOutvoted,
@@ -120,7 +120,7 @@ export class MemberBackups {
       folder: `${dataDir}/verified-backup`,
       store,
       everyMs: verifyEveryMs,
-      logger: log.named('backup/backup-verifier.ts'),
+      logger: log.named('verify/backup-verifier.ts'),
       isResponsible: () => !damage.found && verifies(member, isReachable),
     });
     this.points = new PastPoints({ ...restoring, sharing: store.sharing, folder: `${dataDir}/restored-moment` });
