@@ -125,7 +125,7 @@ export class TestCluster {
   readonly clock = new VirtualClock();
   readonly network = new MemoryNetwork(this.clock);
   readonly members: TestMember[] = [];
-  /** Members that respond to no request but that for their digests. Raft's messages still arrive. */
+  /** Members that tell nothing to one that votes or repairs itself. Raft and comparisons still reach them. */
   readonly silent = new Set<bigint>();
   readonly #random: SeededRandom;
   readonly #overrides: Partial<MemberOptions>;

@@ -273,7 +273,7 @@ export const repairMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/member/src/tasks/comparison/corruption-checks.ts',
-        find: 'if (ranges) this.#compareRanges(ranges);',
+        find: 'this.#compareRanges(ranges);',
         replace: '',
       },
     ],

@@ -39,10 +39,8 @@ export interface ComparisonOptions {
   readonly hashOf: (urls: readonly string[], revision: number, timeoutMs?: number) => Promise<MemberHash>;
   /** If absent, no member runs etcd. */
   readonly etcd?: EtcdPeers | undefined;
-  /** Whether another member responds to its peers at all. If absent, every member is assumed to. */
-  readonly responds?: (urls: readonly string[]) => Promise<boolean>;
-  /** If absent, users and leases are not compared. */
-  readonly states?: object;
+  /** Whether another member responds to its peers at all. */
+  readonly responds: (urls: readonly string[]) => Promise<boolean>;
 }
 
 /** One hash that is asked of all members. */
@@ -91,7 +89,7 @@ export class Comparison {
     if (copy === undefined) return;
     this.confirmed[half] = copy;
     const { keys, state } = this.confirmed;
-    if (keys === copy && (state === copy || !this.#options.states)) await this.#member.databaseNotes.confirm(copy);
+    if (keys === copy && state === copy) await this.#member.databaseNotes.confirm(copy);
   }
 
   /** Compares a hash that cannot differ between healthy members. */
@@ -122,7 +120,7 @@ export class Comparison {
     let incomparable = 0;
     const ask = async ({ peerUrls }: ClusterMember) => {
       const response = await sumOf(peerUrls, { ...own, index, revision }).catch(async (error) => {
-        if ((await this.#options.responds?.(peerUrls)) === false) incomparable++;
+        if (!(await this.#options.responds(peerUrls))) incomparable++;
         throw error;
       });
       if (response.compactRevision === compactRevision) return response;
@@ -214,7 +212,7 @@ export class Comparison {
     // A frozen member would take as long to fail as a large database takes to hash.
     const askIfAwake = async (peer: ClusterMember): Promise<MemberHash> => {
       const asking = ask(peer);
-      const isAwake = await Promise.race([asking.then(() => true), responds?.(peer.peerUrls)]);
+      const isAwake = await Promise.race([asking.then(() => true), responds(peer.peerUrls)]);
       return isAwake === false ? Promise.reject(new Error('it does not respond')) : asking;
     };
     return { own, ask: (peer) => (options.needsOnlyMajority ? askIfAwake(peer) : ask(peer)) };

@@ -45,10 +45,10 @@ const copyPauseMsMin = 10_000;
 const copyPauseMsMax = 3_600_000;
 
 export interface CorruptionChecksOptions extends ComparisonOptions {
-  /** How to reach the members with which this one is compared all the time; there are none if absent. */
-  readonly ranges?: RangeCheckOptions;
+  /** How to reach the members with which this one is compared all the time. */
+  readonly ranges: RangeCheckOptions;
   /** The same for the comparison of members, users and leases. */
-  readonly states?: StateComparisonOptions;
+  readonly states: StateComparisonOptions;
   /** Whether a connected member runs etcd. */
   readonly includesEtcd?: (() => boolean) | undefined;
   /**
@@ -146,15 +146,13 @@ export class CorruptionChecks {
 
   start(): void {
     const { ranges, states, periodicMs, compactionMs, repairsDivergence, includesEtcd } = this.#options;
-    if (ranges) this.#compareRanges(ranges);
-    if (states) {
-      const check = new StateComparison(this.#member, this.#comparison, states, (peer) => this.#provenanceOf(peer));
-      this.#repeat(this.#staggered(stateRoundMs), () => check.round());
-    }
+    this.#compareRanges(ranges);
+    const check = new StateComparison(this.#member, this.#comparison, states, (peer) => this.#provenanceOf(peer));
+    this.#repeat(this.#staggered(stateRoundMs), () => check.round());
     const arbitration = new Arbitration(this.#member, this.#comparison, {
       clock: this.#options.clock,
-      isReachable: (id) => states?.isReachable(id) ?? true,
-      hashesRanges: (id) => ranges?.canAnswer(id) ?? false,
+      isReachable: (id) => states.isReachable(id),
+      hashesRanges: (id) => ranges.canAnswer(id),
       includesEtcd: () => includesEtcd?.() ?? false,
       timeoutMs: () => this.#backgroundMsMax,
     });
@@ -180,8 +178,7 @@ export class CorruptionChecks {
 
   async #compareAll(timeoutMs: number): Promise<Compared> {
     const { ranges } = this.#options;
-    const summed =
-      ranges && this.#maySum && (await this.#comparison.ofSums((...asked) => ranges.hashOf(...asked, sumMsMax)));
+    const summed = this.#maySum && (await this.#comparison.ofSums((...asked) => ranges.hashOf(...asked, sumMsMax)));
     return summed || this.#comparison.ofAllKeys({ timeoutMs: Math.floor(timeoutMs) });
   }
 
@@ -190,7 +187,6 @@ export class CorruptionChecks {
     const { ranges } = this.#options;
     const floor = Math.max(0, this.#member.state.store.compactRevision);
     const nothing = { from: 0, to: 0, floor, hash: 0, index: 0, revision: 0 };
-    if (!ranges) throw new Error('no member is asked for ranges');
     const { isCopy = false, isOutvoted = false } = await ranges.hashOf(peerUrls, nothing);
     return { isCopy, isOutvoted };
   }
@@ -300,7 +296,7 @@ export class CorruptionChecks {
 
   #needsHashKv(): boolean {
     const { id, state } = this.#member;
-    return state.membership.voters().some((voter) => voter.id !== id && !this.#options.ranges?.canAnswer(voter.id));
+    return state.membership.voters().some((voter) => voter.id !== id && !this.#options.ranges.canAnswer(voter.id));
   }
 
   /**

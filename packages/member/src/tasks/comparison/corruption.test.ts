@@ -1,6 +1,7 @@
 import { pause, silentLogger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType, CompactionRequest, DeleteRangeRequest } from '@quorate/protocol';
 import { describe, expect, it, vi } from 'vitest';
+import { comparisonOptions } from '../../testdata/comparison-options.ts';
 import { changeRecord } from '../../testdata/repairing-cluster.ts';
 import { memberOf, TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
 import type { ComparisonOptions } from './comparison.ts';
@@ -31,7 +32,7 @@ function checksOf(cluster: TestCluster, { member, id }: TestMember, intervals: I
   const isFrozen = (url?: string) => frozenId !== undefined && memberOf(frozenId).peerUrls[0] === url;
   const note = (message: string) => void log?.push(message);
   return new CorruptionChecks(member, {
-    clock: cluster.clock,
+    ...comparisonOptions(cluster),
     logger: { ...silentLogger, info: note, warn: note, error: note },
     responds: async ([url]) => !isFrozen(url),
     hashOf: async ([url], revision, timeoutMs = 7000) => {
@@ -59,13 +60,13 @@ async function disarm(cluster: TestCluster, memberId: bigint): Promise<void> {
   await cluster.finish(cluster.leader.member.propose('alarm', request, AlarmRequest.encode(request)));
 }
 
-const checkAsLeader = ({ leader, clock }: TestCluster, hashOf: ComparisonOptions['hashOf']) =>
-  new CorruptionChecks(leader.member, { clock, logger: silentLogger, hashOf, periodicMs: 1000 }).start();
+const checkAsLeader = (cluster: TestCluster, hashOf: ComparisonOptions['hashOf']) =>
+  new CorruptionChecks(cluster.leader.member, { ...comparisonOptions(cluster), hashOf, periodicMs: 1000 }).start();
 
-function warningChecks({ clock }: TestCluster, { member }: TestMember, hashOf: ComparisonOptions['hashOf']) {
+function warningChecks(cluster: TestCluster, { member }: TestMember, hashOf: ComparisonOptions['hashOf']) {
   const log: string[] = [];
   const logger = { ...silentLogger, warn: (message: string) => log.push(message) };
-  return { checks: new CorruptionChecks(member, { clock, logger, hashOf }), log };
+  return { checks: new CorruptionChecks(member, { ...comparisonOptions(cluster), logger, hashOf }), log };
 }
 
 describe('a majority', () => {
@@ -249,7 +250,7 @@ describe('the comparison at start', () => {
     const log: string[] = [];
     let compacted: Promise<unknown> | undefined;
     const checks = new CorruptionChecks(odd.member, {
-      clock: cluster.clock,
+      ...comparisonOptions(cluster),
       logger: { ...silentLogger, info: (message) => log.push(message) },
       hashOf: async (_urls, revision, timeoutMs) => {
         if (timeoutMs === undefined) throw new Error('timeout');

@@ -1,20 +1,14 @@
-import { silentLogger } from '@quorate/ports';
 import { AlarmAction, AlarmRequest, AlarmType, CompactionRequest } from '@quorate/protocol';
 import { expect, it } from 'vitest';
+import { comparisonOptions } from '../../testdata/comparison-options.ts';
 import { changeRecord, damageColdValue, databasePath, RepairingCluster } from '../../testdata/repairing-cluster.ts';
-import { memberOf, type TestMember } from '../../testdata/test-cluster.ts';
+import type { TestMember } from '../../testdata/test-cluster.ts';
 import { CorruptionChecks } from './corruption-checks.ts';
 
 function startChecks(cluster: RepairingCluster, { member }: TestMember): CorruptionChecks {
   const checks = new CorruptionChecks(member, {
-    clock: cluster.clock,
-    logger: silentLogger,
+    ...comparisonOptions(cluster),
     repairsDivergence: true,
-    hashOf: async ([url], revision) => {
-      const asked = cluster.running.find(({ id }) => memberOf(id).peerUrls[0] === url);
-      if (!asked) throw new Error(`${url} does not respond`);
-      return asked.member.hashForPeer(revision);
-    },
   });
   checks.start();
   return checks;

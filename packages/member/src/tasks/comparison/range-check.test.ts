@@ -363,6 +363,7 @@ it.each([
   const options = {
     clock: cluster.clock,
     logger: silentLogger,
+    responds: async () => true,
     hashOf: (urls: readonly string[], asked: number) => at(urls).hashForPeer(asked),
     etcd: {
       runsEtcd: async (urls: readonly string[]) => at(urls).id === etcd.id,

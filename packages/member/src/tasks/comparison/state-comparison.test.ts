@@ -1,6 +1,7 @@
 import { pause, silentLogger } from '@quorate/ports';
 import { AuthRoleAddRequest, LeaseGrantRequest, LeaseRevokeRequest } from '@quorate/protocol';
 import { expect, it, vi } from 'vitest';
+import { comparisonOptions } from '../../testdata/comparison-options.ts';
 import { memberOf, TestCluster, type TestMember } from '../../testdata/test-cluster.ts';
 import { Comparison } from './comparison.ts';
 import { StateComparison, type StateComparisonOptions } from './state-comparison.ts';
@@ -28,7 +29,7 @@ async function setUp(isEtcd = false) {
   };
   const compare = ({ member }: TestMember) => {
     const hashOf = () => expect.unreachable();
-    const comparison = new Comparison(member, { clock: cluster.clock, logger: silentLogger, hashOf, states });
+    const comparison = new Comparison(member, { ...comparisonOptions(cluster), hashOf });
     const check = new StateComparison(
       member,
       comparison,
