@@ -1,4 +1,4 @@
-import type { Clock } from '@quorate/ports';
+import { type Clock, knob } from '@quorate/ports';
 import { type BackupTarget, pagesOf, type StoredObject } from '../target/backup-target.ts';
 import { type BaseBackup, ListedBases, type UnusableObject } from './listed-bases.ts';
 import {
@@ -21,7 +21,7 @@ import {
 import { comparePositions, isBefore, laterOf, type Position } from './position.ts';
 
 /** Names that are read in one turn, which takes a few milliseconds. */
-const namesPerTurn = 1000;
+const namesPerTurn = knob('catalogNamesPerTurn', 1000, 2);
 
 /** A segment: an object with changes. */
 export interface Segment extends ChangesRange, SegmentFacts {
@@ -109,7 +109,7 @@ export async function readCatalogsWith(
   const afterNames = async (names: number): Promise<void> => {
     options.signal?.throwIfAborted();
     count += names;
-    if (clock === undefined || count < namesPerTurn) return;
+    if (clock === undefined || count < namesPerTurn.max) return;
     count = 0;
     await new Promise<void>((next) => clock.nextTurn(next));
   };

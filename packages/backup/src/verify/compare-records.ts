@@ -1,13 +1,14 @@
 import type { Cursor, Database, ReadTransaction } from '@quorate/bbolt';
 import type { Store } from '@quorate/mvcc-store';
 import { keyOf, keyText } from '@quorate/mvcc-store/structures';
+import { knob } from '@quorate/ports';
 import { KeyValue } from '@quorate/protocol';
 import { mainOf, readCompactMarks, revisionKey } from '@quorate/protocol/conventions';
 import type { Pace } from '@quorate/scheduler';
 import { BackupError } from '../backup-error.ts';
 
 /** Records compared with one view of the running store. While it is open, the database cannot use free space again. */
-const recordsPerView = 10_000;
+const recordsPerView = knob('comparedRecordsPerView', 10_000, 2);
 
 /**
  * Compares a restored database with a running store, record by record, up to a revision. It needs no memory for the
@@ -31,7 +32,7 @@ async function compareSome(
 ): Promise<Uint8Array | undefined> {
   const compacted = Math.max(readCompactMarks(backup).scheduled ?? 0, readCompactMarks(live).scheduled ?? 0);
   const [saved, current] = [new Records(backup, from, revision), new Records(live, from, revision)];
-  for (let count = 0; count < recordsPerView; count++) {
+  for (let count = 0; count < recordsPerView.max; count++) {
     const [savedKey, currentKey] = [saved.key, current.key];
     if (savedKey === undefined && currentKey === undefined) return undefined;
     const order = savedKey === undefined ? 1 : currentKey === undefined ? -1 : Buffer.compare(savedKey, currentKey);

@@ -1,5 +1,5 @@
 import { type Disk, DiskError, type Failpoints, knob } from '@quorate/ports';
-import { type Pace, Turns } from '@quorate/scheduler';
+import { limits, type Pace, Turns } from '@quorate/scheduler';
 import type { DefragmentOptions, DefragmentResult } from '../api/options.ts';
 import { DatabaseError } from '../database-error.ts';
 import { directoryOf } from '../storage/create-file.ts';
@@ -46,7 +46,7 @@ export interface DefragmentHost {
  */
 export async function defragment(host: DefragmentHost, options: DefragmentOptions): Promise<DefragmentResult> {
   const { store, disk, path, failpoints } = host;
-  const { clock, turns = new Turns(clock), sliceMsMax = 10 } = options;
+  const { clock, turns = new Turns(clock), sliceMsMax = 2 * limits.upkeepTurn.max } = options;
   const sizeBytesBefore = store.latest.highWater * store.pageSize;
   await failpoints?.hit('defragOpenFileError');
   const target =

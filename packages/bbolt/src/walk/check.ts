@@ -1,4 +1,4 @@
-import { Turns } from '@quorate/scheduler';
+import { limits, Turns } from '@quorate/scheduler';
 import type { CheckOptions } from '../api/options.ts';
 import type { PageBitmap } from '../pages/page-bitmap.ts';
 import type { Reader } from '../transaction/reader.ts';
@@ -12,7 +12,7 @@ import { walkTree } from './walk-tree.ts';
 export async function* checkDatabase(
   reader: Reader,
   unused: PageBitmap,
-  { clock, sliceMsMax = 10 }: CheckOptions,
+  { clock, sliceMsMax = 2 * limits.upkeepTurn.max }: CheckOptions,
 ): AsyncGenerator<string> {
   const { store, meta } = reader;
   try {

@@ -1,3 +1,4 @@
+import { knob } from '@quorate/ports';
 import type { AnyMessageCodec } from '@quorate/protocol';
 import { Gate, type Sharing, type Slices } from '@quorate/scheduler';
 import { etcdError } from '../etcd/etcd-errors.ts';
@@ -26,10 +27,10 @@ const smallRequestCharactersMax = 64 * 1024;
 const convertingCharactersMax = 2 * 1024 * 1024;
 
 /** Answers up to this size are converted at once, which takes a few milliseconds. */
-const smallAnswerBytesMax = 256 * 1024;
+const smallResponseBytes = knob('convertedAtOnceBytes', 256 * 1024, 64);
 
 /** Characters of a larger answer that are written in one slice. */
-const partCharactersMax = 256 * 1024;
+const partCharacters = knob('jsonPartCharacters', 256 * 1024, 16);
 
 /**
  * Converts between JSON and messages when it is the client's turn. Any number of requests can be complete at the same
@@ -69,7 +70,7 @@ export class JsonConversion {
     message: EncodedMessage | StreamedMessage,
     call: Call,
   ): Promise<string | AsyncIterable<Uint8Array>> {
-    if (!isStreamed(message) && messageBytes(message) <= smallAnswerBytesMax)
+    if (!isStreamed(message) && messageBytes(message) <= smallResponseBytes.max)
       return this.#run(call, () => JSON.stringify(toJson(codec, codec.decode(joinMessage(message)))));
     return this.#inParts(codec, new UnreadMessage(message), call);
   }
@@ -117,7 +118,7 @@ function* encodeInSlices(codec: AnyMessageCodec, text: string, expectedMs: numbe
 /** Undefined at the end. A part ends early where the next chunk of the message is needed. */
 function nextPart(pieces: Iterator<string | undefined>): Uint8Array | undefined {
   let text = '';
-  while (text.length < partCharactersMax) {
+  while (text.length < partCharacters.max) {
     const { done, value } = pieces.next();
     if (done && text === '') return undefined;
     if (value === undefined) break;

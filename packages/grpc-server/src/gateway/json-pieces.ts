@@ -1,10 +1,11 @@
+import { knob } from '@quorate/ports';
 import type { AnyMessageCodec } from '@quorate/protocol';
 import { ByteQueue, cursor, readUint32, readVarint64, wireType } from '@quorate/protocol/wire';
 import { type EncodedMessage, isStreamed, messageBytes, type StreamedMessage } from '../message/framing.ts';
 import { toJson } from './json-writer.ts';
 
 /** Messages up to this size are decoded whole. */
-const wholeBytesMax = 64 * 1024;
+const wholeBytes = knob('decodedWholeBytes', 64 * 1024, 64);
 
 /** The longest tag, followed by the longest number or length. */
 const fieldStartBytesMax = 15;
@@ -88,7 +89,7 @@ export function* jsonPieces(
   message: UnreadMessage,
   length: number,
 ): Generator<string | undefined, void> {
-  if (length <= wholeBytesMax) {
+  if (length <= wholeBytes.max) {
     yield* message.available(length);
     return yield JSON.stringify(toJson(codec, codec.decode(message.take(length))));
   }

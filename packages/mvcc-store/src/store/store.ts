@@ -303,19 +303,19 @@ export class Store {
     return this.#restoreListeners.add(listener);
   }
 
-  /**
-   * The encoded KeyValue of a key at a revision; undefined if the key did not exist or the revision is compacted. If
-   * `isTransient`, it is valid only until the next read.
-   */
-  keyAt(key: string, revision: number, isTransient = false): Uint8Array | undefined {
-    return this.#state.readKeyAt(key, revision, isTransient);
+  /** The encoded KeyValue of a key at a revision; undefined if the key did not exist or the revision is compacted. */
+  keyAt(key: string, revision: number): Uint8Array | undefined {
+    return this.#state.readKeyAt(key, revision);
   }
 
   /**
    * If the disk is slow, brings the records that these operations read into memory. `withPrevious`: including the
    * versions that they replace. Returns undefined if nothing has to wait.
    */
-  fetchFor(operations: readonly RequestOp[], withPrevious: boolean): Promise<void> | undefined {
+  fetchFor(
+    operations: readonly RequestOp[],
+    { withPrevious }: { readonly withPrevious: boolean },
+  ): Promise<void> | undefined {
     return fetchFor(this.#state, operations, withPrevious);
   }
 
@@ -332,8 +332,7 @@ export class Store {
   visitHistory(
     revision: number,
     visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean,
-    firstSub = 0,
-    isTransient = false,
+    { firstSub = 0, isTransient = false }: { readonly firstSub?: number; readonly isTransient?: boolean } = {},
   ): void {
     this.#state.visitRecords(revision, visit, firstSub, isTransient);
   }

@@ -12,7 +12,7 @@ import { type KeyAt, WatchEvent } from './watch-event.ts';
 export const watchStepRecords = knob('watchStepRecords', 4_000, 1);
 
 /** Records that are looked at for one fetch of previous versions. */
-const recordsAheadMax = 2_000;
+const recordsAhead = knob('watchRecordsAhead', 2_000, 4);
 
 /** The watchers that history is read for. */
 interface Audience {
@@ -114,7 +114,8 @@ export class HistoryReader {
 
   /** Calls `visit` with the next records until it returns false, without moving on. */
   #visit(visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean): void {
-    if (this.#only === undefined) this.#store.visitHistory(this.revision, visit, this.sub, this.#isTransient);
+    if (this.#only === undefined)
+      this.#store.visitHistory(this.revision, visit, { firstSub: this.sub, isTransient: this.#isTransient });
     else this.#visitPlaces(this.#only.places, visit);
   }
 
@@ -132,7 +133,7 @@ export class HistoryReader {
     const state = this.#state;
     const keys: Uint8Array[] = [];
     const keysMax = this.slice.planFetch();
-    const recordsMax = Math.min(recordsAheadMax, this.#fetchedRecords);
+    const recordsMax = Math.min(recordsAhead.max, this.#fetchedRecords);
     let records = 0;
     this.slice.begin();
     const visit = (recordKey: Uint8Array, kv: Uint8Array) => {

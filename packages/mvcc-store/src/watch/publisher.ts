@@ -14,7 +14,7 @@ import type { WatcherIndex } from './watcher-index.ts';
 
 /** Events gathered in a turn are delivered early once there are this many, or this many bytes of them. */
 const gatheredEvents = knob('gatheredEvents', 1_000, 1);
-const gatheredBytesMax = 1024 * 1024;
+const gatheredBytes = knob('gatheredEventBytes', 1024 * 1024, 100);
 /** Watchers that receive their events in a turn. Each may cost a write to a socket. */
 const deliveriesPerTurn = knob('deliveriesPerTurn', 1_000, 1);
 /** Handing this many bytes to a sink takes as long as another delivery. It copies only short parts. */
@@ -76,7 +76,7 @@ export class Publisher {
     this.#watchers = watchers;
     this.#fanOut = new FanOut(watchers);
     this.#delegate = delegate;
-    this.#keyAt = (key, revision) => store.keyAt(key, revision, true);
+    this.#keyAt = (key, revision) => stateOf(store).readKeyAt(key, revision, true);
     this.#seenRevision = store.revision;
     this.#gathering = new Gathering(store, clock);
   }
@@ -147,7 +147,7 @@ export class Publisher {
 
   get #hasGatheredEnough(): boolean {
     return (
-      this.gatheredEvents >= gatheredEvents.max || this.#gatheredBytes >= gatheredBytesMax || this.#gathering.isFull
+      this.gatheredEvents >= gatheredEvents.max || this.#gatheredBytes >= gatheredBytes.max || this.#gathering.isFull
     );
   }
 

@@ -15,7 +15,7 @@ const watchersPerSection = knob('watchersPerSection', 10_000, 1);
 /** Watchers that receive history in a turn. The number is etcd's. */
 const watchersPerTurn = knob('watchersPerTurn', 512, 1);
 /** Delivery stops for this turn at this many bytes, which sinks copy in a few milliseconds. */
-const passBytesMax = 16 * 1024 * 1024;
+const passBytes = knob('watchPassBytes', 16 * 1024 * 1024, 100);
 
 export interface WatchHubOptions {
   readonly store: Store;
@@ -228,7 +228,7 @@ export class WatchHub {
     let [served, bytes] = [0, 0];
     // A stream that takes more comes again at the end.
     for (const stream of this.#resumed) {
-      if (served++ >= watchersPerTurn.max || bytes >= passBytesMax) return;
+      if (served++ >= watchersPerTurn.max || bytes >= passBytes.max) return;
       this.#resumed.delete(stream);
       const delivery = stream.handNext();
       if (delivery === undefined) continue;
@@ -260,7 +260,7 @@ export class WatchHub {
   #deliverHistory(section: HistorySection): boolean {
     const { revision } = this.#store;
     let bytes = 0;
-    for (let served = 0; served < watchersPerTurn.max && bytes < passBytesMax; served++) {
+    for (let served = 0; served < watchersPerTurn.max && bytes < passBytes.max; served++) {
       const next = section.next();
       if (next === undefined) return false;
       const { watcher, set } = next;

@@ -32,7 +32,7 @@ export class EntryRecords {
       if (operation) operations.push({ request: operation });
       else if (logged.kind === 'leaseRevoke' && watchHub.wantsPrevious) this.#addKeysOf(logged.request.id, operations);
     }
-    this.#fetching = store.fetchFor(operations, watchHub.wantsPrevious)?.then(() => {
+    this.#fetching = store.fetchFor(operations, { withPrevious: watchHub.wantsPrevious })?.then(() => {
       this.#fetching = undefined;
     });
     return this.#fetching;
