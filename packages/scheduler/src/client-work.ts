@@ -1,6 +1,6 @@
 import type { Account } from './account.ts';
 import { limits } from './limits.ts';
-import { SlicedWork, type Slices, sliceMsMin } from './sliced-work.ts';
+import { type SlicedWork, sliceMsMin } from './sliced-work.ts';
 import type { Task } from './task.ts';
 
 /** Work in slices whose time is charged to a client; see `Turns.run`. */
@@ -13,9 +13,9 @@ export class ClientWork<Result> implements Task {
   #isDone = false;
   #waiting: PromiseWithResolvers<Result> | undefined;
 
-  constructor(account: Account, slices: Slices<Result>, requireWanted: () => void, offer: (task: Task) => void) {
+  constructor(account: Account, work: SlicedWork<Result>, requireWanted: () => void, offer: (task: Task) => void) {
     this.account = account;
-    this.#work = new SlicedWork(slices);
+    this.#work = work;
     this.#requireWanted = requireWanted;
     this.#offer = offer;
   }

@@ -3,6 +3,7 @@ export { Budget, type BudgetOptions, type Holding } from './budget.ts';
 export { Gate, type GateOptions, type Place } from './gate.ts';
 export { bytesAllowed, type Limit, limits, type MemoryLimit } from './limits.ts';
 export type { Pace, PaceOptions } from './pace.ts';
+export { listenToPauses, type OnPause } from './pause-listener.ts';
 export { HeldBytes, Reads } from './reads.ts';
 export { Sharing, type SharingOptions } from './sharing.ts';
 export { allAtOnce, type Computation, type Pause, SlicedWork, type Slices } from './sliced-work.ts';

@@ -1,5 +1,6 @@
 import type { Clock } from '@quorate/ports';
 import { limits } from './limits.ts';
+import { beginWork } from './pause-listener.ts';
 import { SlicedWork, type Slices, sliceMsMin } from './sliced-work.ts';
 
 /** Counted for each look at the clock, so that upkeep pauses even in a simulation, where time stands still. */
@@ -39,7 +40,7 @@ export class Pace {
     this.#requireWanted = requireWanted;
     this.#msMax = msMax;
     this.#msMin = msMin;
-    this.#turnMs = msMin;
+    this.#turnMs = Math.min(msMin, msMax);
     this.#startedMs = clock.monotonicMs();
   }
 
@@ -50,7 +51,12 @@ export class Pace {
   }
 
   /** Lets everything else run. Resolves when the work may go on, and rejects if nobody wants it any more. */
-  async pause(): Promise<void> {
+  pause(): Promise<void> {
+    const held = beginWork(this.#clock)?.();
+    return held ? held.then(() => this.#awaitTurn()) : this.#awaitTurn();
+  }
+
+  async #awaitTurn(): Promise<void> {
     const pausedMs = this.#clock.monotonicMs();
     await new Promise<void>(this.#wait);
     this.#startedMs = this.#clock.monotonicMs();
@@ -61,11 +67,11 @@ export class Pace {
 
   /** Runs work that is divided into slices of about a millisecond, with pauses, and resolves with its result. */
   async run<Result>(slices: Slices<Result>): Promise<Result> {
-    const work = new SlicedWork(slices);
+    const work = new SlicedWork(slices, beginWork(this.#clock));
     try {
       while (!work.step()) {
         this.#countedMs += sliceMsMin;
-        if (this.isOver) await this.pause();
+        if (this.isOver) await this.#awaitTurn();
         await work.wait;
       }
       return work.result;

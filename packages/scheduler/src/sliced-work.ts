@@ -1,3 +1,5 @@
+import type { OnPause } from './pause-listener.ts';
+
 /**
  * What work yields between two slices: nothing to let others run, a promise to go on once that is settled, or the time
  * that the next slice may take, if that is long. A rejection is thrown where the promise was yielded.
@@ -28,12 +30,14 @@ export class SlicedWork<Result> {
   /** The time that the next slice may take, in milliseconds, if that is long. */
   expectedMs = 0;
   readonly #slices: Slices<Result>;
+  readonly #onPause: OnPause | undefined;
   #result: Result | undefined;
   /** What the work waited for has failed. */
   #rejection: { readonly error: unknown } | undefined;
 
-  constructor(slices: Slices<Result>) {
+  constructor(slices: Slices<Result>, onPause?: OnPause) {
     this.#slices = slices;
+    this.#onPause = onPause;
   }
 
   /** Valid once `step` has returned true. */
@@ -60,8 +64,9 @@ export class SlicedWork<Result> {
   #pause(pause: Pause): void {
     const isWait = pause instanceof Promise;
     this.expectedMs = isWait ? 0 : (pause?.expectedMs ?? 0);
-    if (!isWait) return;
-    this.wait = pause.then(
+    const held = this.#onPause?.();
+    const awaited: Promise<unknown> | undefined = held ? Promise.all([held, pause]) : isWait ? pause : undefined;
+    this.wait = awaited?.then(
       () => {
         this.wait = undefined;
       },

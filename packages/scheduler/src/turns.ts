@@ -3,6 +3,7 @@ import { type Account, periodMs } from './account.ts';
 import { ClientWork } from './client-work.ts';
 import { limits } from './limits.ts';
 import { Pace, type PaceOptions } from './pace.ts';
+import { beginWork } from './pause-listener.ts';
 import { SlicedWork, type Slices } from './sliced-work.ts';
 import type { Task } from './task.ts';
 
@@ -80,7 +81,7 @@ export class Turns {
     slices: Slices<Result>,
     requireWanted: () => void = alwaysWanted,
   ): Result | Promise<Result> {
-    const work = new ClientWork(account, slices, requireWanted, this.#resume);
+    const work = new ClientWork(account, this.begin(slices), requireWanted, this.#resume);
     this.#readClock();
     try {
       if (!this.#hasTimeFor(work) || this.#step(work)) this.#enqueue(work);
@@ -92,9 +93,14 @@ export class Turns {
 
   /** Runs work that every client waits for: one slice at once, and one in each later turn, like {@link urgent}. */
   async runUrgently<Result>(slices: Slices<Result>): Promise<Result> {
-    const work = new SlicedWork(slices);
+    const work = this.begin(slices);
     while (!work.step()) await (work.wait ?? new Promise<void>((resume) => this.urgent(resume)));
     return work.result;
+  }
+
+  /** For work whose owner is itself run by this scheduler, and takes each slice within a slice of its own. */
+  begin<Result>(slices: Slices<Result>): SlicedWork<Result> {
+    return new SlicedWork(slices, beginWork(this.#clock));
   }
 
   /** For long upkeep, such as a compaction: tells when to pause, and waits for its next turn. */

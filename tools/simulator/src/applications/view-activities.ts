@@ -28,7 +28,6 @@ export const writeItems: Activity = async (application) => {
   const key = folder + random.below(6);
   if (random.oneIn(25)) {
     const revision = Math.max(1, history.lastRevision - random.below(3));
-    history.compactRevision = Math.max(history.compactRevision, revision);
     await application.call('compact', (options) => client.kv.compact(revision, options), [
       'compacted',
       'permission-denied',

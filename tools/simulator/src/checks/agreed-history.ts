@@ -32,8 +32,6 @@ type EntryId = Pick<AgreedRevision, 'index' | 'term'>;
  * member must produce the same bytes, and so must a member that applies it again after a crash (state machine safety).
  */
 export class AgreedHistory {
-  /** The highest revision that a client asked to compact. Anything before it may be gone. */
-  compactRevision: number;
   /** The revision at which the run began, without keys. */
   readonly firstRevision: number;
   readonly #violations: Violations;
@@ -44,7 +42,6 @@ export class AgreedHistory {
 
   constructor(violations: Violations, firstRevision: number) {
     this.firstRevision = firstRevision;
-    this.compactRevision = firstRevision > 1 ? firstRevision : 0;
     this.#violations = violations;
   }
 

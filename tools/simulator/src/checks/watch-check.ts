@@ -1,3 +1,4 @@
+import type { StateModel } from '../model/state-model.ts';
 import type { AgreedHistory, KeyChange } from './agreed-history.ts';
 import { Violation } from './violation.ts';
 
@@ -33,11 +34,15 @@ export class WatchCheck {
   /** The kind of events that it filters out. */
   readonly without: 'puts' | 'deletes' | 'nothing';
   readonly #history: AgreedHistory;
+  readonly #model: StateModel;
   readonly #who: string;
   #next = 1;
+  /** The revision of the last event that came with its previous value. */
+  #revisionWithPrevious = 0;
 
-  constructor(history: AgreedHistory, who: string, range: WatchedRange) {
+  constructor({ history, model }: { history: AgreedHistory; model: StateModel }, who: string, range: WatchedRange) {
     this.#history = history;
+    this.#model = model;
     this.#who = who;
     this.start = range.start;
     this.end = range.end;
@@ -123,11 +128,14 @@ export class WatchCheck {
     const { previous } = event;
     if (!this.withPrevious && previous) this.#fail('watch: previous value', 'one came that nobody asked for');
     if (!previous) {
-      // The previous value may be missing only if it was compacted.
-      const isNeeded = this.withPrevious && before && event.revision - 1 >= this.#history.compactRevision;
+      // A watcher is cancelled before a compacted revision, and a compaction waits for the events that are being read.
+      // So only the revision of a compaction itself may lack its previous values, and only from its first event on.
+      const mayLack = () => event.revision !== this.#revisionWithPrevious && this.#model.wasCompactedAt(event.revision);
+      const isNeeded = this.withPrevious && before && !mayLack();
       if (isNeeded) this.#fail('watch: previous value', `${JSON.stringify(event)} came without ${before.value}`);
       return;
     }
+    this.#revisionWithPrevious = event.revision;
     if (previous.value !== before?.value || previous.modRevision !== before.modRevision) {
       this.#fail(
         'watch: previous value',

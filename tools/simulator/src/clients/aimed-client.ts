@@ -28,6 +28,8 @@ export class AimedClient extends ApiClient {
   #happened(machine: SimulatedMember, event: string): void {
     const { random } = this;
     if (event === 'writes') this.#repeat(4 + random.below(16), 4, () => this.#write(machine));
+    else if (event === 'overwrites') this.#begin(() => this.#at(machine).call('Txn', this.requests.load(100)));
+    else if (event === 'compact-all') this.#repeat(2, 30, () => this.#compactAll(machine));
     else if (event === 'forwarded-writes') this.#repeat(4, 10, () => this.#write(this.#besides(machine)));
     else if (event === 'large-deletions') this.#repeat(2, 100, () => this.#deleteMany(machine));
     else if (event === 'forced-commits') this.#repeat(forcedCommits, 4, () => this.#forceCommit(machine));
@@ -41,6 +43,10 @@ export class AimedClient extends ApiClient {
 
   #write(machine: SimulatedMember): Promise<unknown> {
     return this.#at(machine).act(this.requests.pick(['put', 'put', 'put', 'put', 'txn', 'deletion', 'grant'] as const));
+  }
+
+  #compactAll(machine: SimulatedMember): Promise<unknown> {
+    return this.#at(machine).call('Compact', { revision: this.cluster.model.latest.revision });
   }
 
   /** With a range, in a txn, or by revoking their lease. */

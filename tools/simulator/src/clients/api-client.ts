@@ -114,14 +114,13 @@ export class ApiClient extends Client {
   }
 
   #compact(): Promise<unknown> {
-    const { history, model, settings } = this.cluster;
+    const { model, settings } = this.cluster;
     if (!this.random.oneIn(settings.compactionOdds)) return this.act('put');
     // Compacting exactly at a deletion is the most interesting case.
     const deletion = model
       .between(model.latest.index - 20, model.latest.index)
       .findLast(({ changes }) => changes?.some(({ version }) => version === 0));
     const revision = (this.random.oneIn(3) && deletion?.revision) || this.requests.revision();
-    history.compactRevision = Math.max(history.compactRevision, revision);
     return this.call('Compact', { revision, physical: this.random.oneIn(3) });
   }
 

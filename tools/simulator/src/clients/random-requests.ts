@@ -161,8 +161,8 @@ export class RandomRequests {
   }
 
   /** Puts many keys at once. */
-  load(): TxnRequest {
-    const keys = new Set(Array.from({ length: 2 + this.#random.below(30) }, () => this.key()));
+  load(draws = 2 + this.#random.below(30)): TxnRequest {
+    const keys = new Set(Array.from({ length: draws }, () => this.key()));
     const lease = this.#random.oneIn(3) ? this.lease() : 0n;
     const putOf = (key: string) => ({ ...this.put(key), lease, ignoreValue: false, ignoreLease: false });
     return TxnRequest.create({

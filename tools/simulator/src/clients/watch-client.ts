@@ -93,7 +93,7 @@ export class WatchClient extends Client {
     ]);
     const without = requests.pick(['nothing', 'nothing', 'nothing', 'puts', 'deletes'] as const);
     const range = { start: textOf(key), end: textOf(rangeEnd), withPrevious: random.oneIn(2), without };
-    const check = new WatchCheck(this.cluster.history, this.name, range);
+    const check = new WatchCheck(this.cluster, this.name, range);
     check.startsAnew(random.oneIn(2) ? this.cluster.model.latest.revision + random.below(12) : requests.revision() - 1);
     return { check, fragment: random.oneIn(3), fragments: [] };
   }
@@ -178,10 +178,9 @@ export class WatchClient extends Client {
 
   /** Takes away the history that watchers are being caught up from. */
   #compact(): void {
-    const { history, model } = this.cluster;
+    const { model } = this.cluster;
     if (!this.observed.isRush || this.cluster.settings.txnClients === 0) return;
     const { revision } = model.latest;
-    history.compactRevision = Math.max(history.compactRevision, revision);
     this.call('Compact', { revision }).catch(() => {});
   }
 
@@ -189,7 +188,12 @@ export class WatchClient extends Client {
   #checkDelivered(stream: Stream): void {
     const { machine, call, life } = stream;
     const { slowMsMax, readMs, readsToFail } = machine.trouble;
-    if (call.takeWasPaused() || slowMsMax + readMs + readsToFail > 0 || machine.lateMs || !life.member)
+    if (
+      call.takeWasPaused() ||
+      slowMsMax + readMs + readsToFail + machine.heldPauses > 0 ||
+      machine.lateMs ||
+      !life.member
+    )
       stream.calm = undefined;
     else
       stream.calm ??= {
@@ -226,10 +230,7 @@ export class WatchClient extends Client {
     if (!watch && watchId !== -1n)
       throw new Violation('watch: ordered and unique', `${this.name} has no watch ${watchId}`);
     if (watch && canceled) {
-      const isTrue = this.cluster.model
-        .between(0, Number.POSITIVE_INFINITY)
-        .some((state) => state.compactRevision === compactRevision);
-      if (compactRevision > 0 && !isTrue)
+      if (compactRevision > 0 && !this.cluster.model.wasCompactedAt(compactRevision))
         throw new Violation('watch: reliable', `nobody compacted at ${compactRevision}`);
       if (compactRevision > 0) watch.check.compacted(compactRevision);
       // Otherwise its events are on a damaged page, and it moves to another member.

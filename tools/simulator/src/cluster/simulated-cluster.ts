@@ -282,7 +282,6 @@ export class SimulatedCluster implements MachineHost {
       if (message === 'saved snapshot to disk') this.#snapshots.saved(machine.id, Number(fields['snapshot-index']));
       if (message === 'starting auto compaction') {
         checkRetention(this, Number(fields.revision));
-        this.history.compactRevision = Math.max(this.history.compactRevision, Number(fields.revision));
       }
       if ('suspected-member-id' in fields && !this.hasDecoy && !this.members.some(({ isDamaged }) => isDamaged)) {
         this.violations.add('healthy members agree', `${machine.name} logs "${message}" ${JSON.stringify(fields)}`);

@@ -95,6 +95,8 @@ export class SimulatedMember {
   lostMemberIds: readonly bigint[] = [];
   /** How many faults currently prevent it from starting. */
   heldDown = 0;
+  /** How many pauses of its work `PauseAims` prolongs. */
+  heldPauses = 0;
   /** How many faults currently make its requests to other members fail. */
   failingRequests = 0;
   /** What its member has left outside its data directory. */

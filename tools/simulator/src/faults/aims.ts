@@ -46,6 +46,22 @@ export const blows: readonly Blow[] = [
   ...openings.filter(({ at }) => at !== 'follower').map(({ blow }) => blow),
 ];
 
+const changes: readonly Blow[] = [
+  ['overwrites'],
+  ['overwrites'],
+  ['overwrites', 'compact-all'],
+  ['writes'],
+  ['large-deletions'],
+  ['compact-all'],
+];
+
+/** What happens while a pause is held: briefly, or until the member has another database. */
+export const duringPause: Readonly<Record<'brief' | 'damage' | 'long', readonly Blow[]>> = {
+  brief: [...changes, ...changes, ['defragment']],
+  damage: lastOpenings.map(({ blow }) => blow),
+  long: [['left-behind'], ['left-behind', 'writes']],
+};
+
 const duringInstallation: readonly Blow[] = [
   ['hung-database', 'new-term'],
   ['hung-database', 'new-term', 'writes'],

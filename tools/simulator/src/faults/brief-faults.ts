@@ -53,6 +53,8 @@ export const briefFaults: Readonly<Record<BriefKind, Fault>> = {
   'full-database': fillDatabase,
   'left-behind': leaveBehind,
   writes: calls,
+  overwrites: calls,
+  'compact-all': calls,
   'forwarded-writes': calls,
   'large-deletions': calls,
   'forced-commits': calls,
@@ -140,25 +142,27 @@ function reportBadPage({ cluster, machine }: Target): ReturnType<Fault> {
   return () => {};
 }
 
-/** A follower hears nothing until the leader has dropped the entries that it needs. */
+/** A member hears nothing until another one leads, and has dropped the entries that it needs. */
 function leaveBehind({ cluster, machine }: Target): ReturnType<Fault> {
   const { clock, leader, members, network, running, settings } = cluster;
   const isInVain = settings.snapshotEntries > 300 || running.length < 3;
-  if (!leader?.member || leader === machine || isInVain || !network.isOpen(leader.id, machine.id)) return undefined;
+  if (!leader?.member || isInVain || !network.isOpen(leader.id, machine.id)) return undefined;
   const neededIndex = leader.member.appliedIndex + 3;
   const nothing = TxnRequest.create();
   let entriesLeft = 2 * settings.snapshotEntries + settings.catchUpEntries + 12;
   const blocks = members.map(({ id }) => network.block(id, machine.id));
+  if (leader === machine) blocks.push(...members.map(({ id }) => network.block(machine.id, id)));
   const end = () => {
     for (const unblock of blocks.splice(0)) unblock();
   };
   const look = () => {
-    const member = cluster.leader?.member;
+    const other = cluster.leader === machine ? undefined : cluster.leader;
+    const member = other?.member;
     if (member && member.appliedIndex > neededIndex && !member.requestAt(neededIndex)) end();
     if (blocks.length === 0) return;
     // These txns change nothing, and so cost little.
-    for (let left = entriesLeft > 0 ? 12 : 0; left > 0; left--, entriesLeft--) {
-      cluster.leader?.call((each) => each.propose('txn', nothing, TxnRequest.encode(nothing))).catch(() => {});
+    for (let left = other && entriesLeft > 0 ? 12 : 0; left > 0; left--, entriesLeft--) {
+      other?.call((each) => each.propose('txn', nothing, TxnRequest.encode(nothing))).catch(() => {});
     }
     clock.setTimer(20, look);
   };

@@ -1,5 +1,6 @@
 import type { SeededRandom } from '@quorate/ports/simulated';
 import { TxnRequest } from '@quorate/protocol';
+import type { OnPause } from '@quorate/scheduler';
 import { checkNoFalseAlarm } from '../checks/alarm-check.ts';
 import { HungLogCheck } from '../checks/hung-log-check.ts';
 import { LeaderCheck } from '../checks/leader-check.ts';
@@ -92,6 +93,14 @@ export class FaultInjector {
     const random = this.#random.fork(`trigger ${fault.number}`);
     const victim = random.oneIn(4) ? undefined : machine;
     this.#cluster.clock.setTimer(random.oneIn(2) ? 0 : between(random, 0, 8), () => this.#begin(fault, victim));
+  }
+
+  /** Long work begins in the process that has this clock. */
+  beginsWork(clock: object): OnPause | undefined {
+    const steering = this.#steering;
+    const machine = steering && this.#cluster.members.find(({ life }) => life?.clock === clock);
+    const onPause = machine && steering.pauses.follow(machine);
+    return onPause && (() => (this.#steering === steering ? onPause() : undefined));
   }
 
   /** Ends all active faults and starts no more. */

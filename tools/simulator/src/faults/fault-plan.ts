@@ -22,9 +22,13 @@ const briefKinds = [
   'cold-bad-page',
   /** Its database alone reaches the quota. */
   'full-database',
-  /** It misses so much that it needs a snapshot. */
+  /** It misses so much that it needs a snapshot. A leader also keeps a tail of entries that nobody else has. */
   'left-behind',
   'writes',
+  /** Nearly all keys that requests read change at once. */
+  'overwrites',
+  /** At the latest revision. */
+  'compact-all',
   /** At the other members. */
   'forwarded-writes',
   'large-deletions',

@@ -70,7 +70,6 @@ export class LargeRemoval {
     for (const finish of live) await finish();
     const catchingUp = running.map((machine) => this.#watch(machine, first));
     await this.#call('Put', PutRequest.create({ key: latin1('large'), value }));
-    history.compactRevision = Math.max(history.compactRevision, history.lastRevision);
     await this.#call('Compact', { revision: history.lastRevision, physical: false });
     for (const finish of catchingUp) await finish();
     for (const { trouble, disk, life, name } of running) {
@@ -84,7 +83,7 @@ export class LargeRemoval {
   /** Returns a function that ends the watch once it has heard everything. */
   #watch({ life, name }: SimulatedMember, startRevision: number): () => Promise<void> {
     const { clock, history, violations } = this.#cluster;
-    const check = new WatchCheck(history, `the drill at ${name}`, {
+    const check = new WatchCheck(this.#cluster, `the drill at ${name}`, {
       start,
       end,
       withPrevious: true,

@@ -86,7 +86,6 @@ export class Operator {
     const { history } = this.#cluster;
     return this.#attempt(async (member) => {
       const revision = revisionOf(member.state.store.revision);
-      history.compactRevision = Math.max(history.compactRevision, revision);
       const request = CompactionRequest.create({ revision });
       const { revision: told } = await member.propose('compaction', request, CompactionRequest.encode(request));
       history.checkTold('compaction', told);
@@ -116,7 +115,6 @@ export class Operator {
 
   /** On a healthy cluster, writes and deletes a key, then compacts up to and including the deletion. */
   async deleteAndCompact(key: string): Promise<void> {
-    const { history } = this.#cluster;
     const put = PutRequest.create({ key: Buffer.from(key), value: Buffer.from('last') });
     const remove = DeleteRangeRequest.create({ key: Buffer.from(key) });
     const isDone = () =>
@@ -128,7 +126,6 @@ export class Operator {
           DeleteRangeRequest.encode(remove),
           asRoot(member),
         );
-        history.compactRevision = revision;
         const request = CompactionRequest.create({ revision });
         await member.propose('compaction', request, CompactionRequest.encode(request));
       });

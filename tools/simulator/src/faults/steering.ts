@@ -4,6 +4,7 @@ import type { SimulatedMember } from '../cluster/simulated-member.ts';
 import { aims, type Blow, blows, lastMarks, lastOpenings, type Opening, openings, releases } from './aims.ts';
 import type { FaultKind } from './fault-plan.ts';
 import { mayLoseData } from './may-lose-data.ts';
+import { PauseAims } from './pause-aims.ts';
 
 /** The least time between two blows at the same mark, and before one at a mark without aims, in milliseconds. */
 const restMs = 400;
@@ -27,6 +28,7 @@ type Cause = (kind: FaultKind, machine: SimulatedMember, lastsMs: number) => (()
  * chains of rare events grow by themselves. The more often a mark was reached, the less likely it is hit.
  */
 export class Steering {
+  readonly pauses: PauseAims;
   readonly #cluster: SimulatedCluster;
   readonly #random: SeededRandom;
   readonly #cause: Cause;
@@ -40,11 +42,13 @@ export class Steering {
     this.#cluster = cluster;
     this.#random = random;
     this.#cause = cause;
+    this.pauses = new PauseAims(cluster, random.fork('pauses'), (...aim) => this.#strike(...aim));
   }
 
   reached(machine: SimulatedMember, mark: string): void {
     const { clock } = this.#cluster;
     const [random, aimed, nowMs] = [this.#random, aims[mark], clock.monotonicMs()];
+    if (mark === 'a received snapshot is installed') this.pauses.release(machine);
     if (lastMarks.has(mark)) this.#spared.add(machine);
     const release = releases.has(mark) && this.#hangs.get(machine);
     if (release && this.#hangs.delete(machine)) clock.setTimer(random.oneIn(4) ? random.below(20) : 0, release);
@@ -56,8 +60,10 @@ export class Steering {
     clock.setTimer(aimed || random.oneIn(2) ? 0 : random.below(8), () => this.#strike(blow, machine, `"${mark}"`));
   }
 
-  /** The openings for a run, in their order. */
+  /** Begins the openings of a run, and returns them in their order. */
   drawOpenings(): Opening[] {
+    // Until the last openings, all databases must be readable.
+    this.pauses.mayDamage = false;
     const left = openings.filter(() => !this.#random.oneIn(4));
     const drawn = [...left].flatMap(() => left.splice(this.#random.below(left.length), 1));
     // Beyond the minority that may be damaged, a wreck would be free to stop.

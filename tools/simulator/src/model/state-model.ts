@@ -85,6 +85,11 @@ export class StateModel {
     return this.#steps.at(-1) ?? first;
   }
 
+  /** Whether the log has a compaction at exactly this revision. */
+  wasCompactedAt(revision: number): boolean {
+    return this.between(0, Number.POSITIVE_INFINITY).some(({ compactRevision }) => compactRevision === revision);
+  }
+
   /** The state of a member that has applied the log up to an index. */
   at(index: number): ModelStep {
     return this.#steps[this.#placeOf(index)] ?? first;

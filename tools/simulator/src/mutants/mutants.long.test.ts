@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { simulate } from '../run/simulate.ts';
 import { comebackMutants } from './comeback-mutants.ts';
 import { mutants } from './mutants.ts';
+import { pauseMutants } from './pause-mutants.ts';
 import { type Kill, runMutant } from './run-mutant.ts';
 import { sharingMutants } from './sharing-mutants.ts';
 import { steeringMutants } from './steering-mutants.ts';
@@ -26,6 +27,7 @@ const quickNames: ReadonlySet<string> = new Set([
   'half-an-entry-is-stored',
   'index-ahead-of-data',
   'index-behind-data',
+  'interrupted-replacement-counts-as-refused',
   'members-never-compare',
   'never-proposes-again',
   'progress-before-its-start',
@@ -42,7 +44,7 @@ const quickNames: ReadonlySet<string> = new Set([
   'watch-from-zero-tells-the-past',
   'watch-loses-when-slow',
   'watch-repeats-itself',
-  ...[...comebackMutants, ...sharingMutants, ...steeringMutants].map(({ name }) => name),
+  ...[...comebackMutants, ...pauseMutants, ...sharingMutants, ...steeringMutants].map(({ name }) => name),
 ]);
 const isNightly = process.env.QUORATE_CASES === 'many';
 const quick = mutants.filter(

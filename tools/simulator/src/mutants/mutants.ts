@@ -9,6 +9,7 @@ import { failoverMutants } from './failover-mutants.ts';
 import { leaseMutants } from './lease-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { otherMutants } from './other-mutants.ts';
+import { pauseMutants } from './pause-mutants.ts';
 import { proxyMutants } from './proxy-mutants.ts';
 import { repairMutants } from './repair-mutants.ts';
 import { replacementMutants } from './replacement-mutants.ts';
@@ -25,6 +26,7 @@ export const mutants: readonly Mutant[] = [
   ...stressMutants,
   ...comebackMutants,
   ...steeringMutants,
+  ...pauseMutants,
   ...failoverMutants,
   ...leaseMutants,
   ...sharingMutants,

@@ -102,6 +102,13 @@ export const replacementMutants: readonly Mutant[] = [
     scenario: { ...losses(['a member starts again', 'only a member that lost its log is replaced']), seed: 2 },
   },
   {
+    name: 'interrupted-replacement-counts-as-refused',
+    bug: 'a member gives up its replacement if the one that has removed it fails before it responds',
+    known: 'our own review',
+    edits: [{ file: `${folder}/boot/join/rejoin.ts`, find: '          mayBeUnderWay = true;\n', replace: '' }],
+    scenario: losses(['a member starts again', 'only a member that lost its log is replaced']),
+  },
+  {
     name: 'learner-votes-at-once',
     bug: 'a learner promotes itself as soon as it has reached the leader once',
     known: "a rule of Consul's",

@@ -52,9 +52,7 @@ export class ProxyKeyClient extends ProxyClient {
   }
 
   async #compact(): Promise<void> {
-    const { history } = this.cluster;
     const revision = Math.max(1, this.observed.newestRevision - this.random.below(10));
-    history.compactRevision = Math.max(history.compactRevision, revision);
     await this.call(api.Compact, { revision });
   }
 

@@ -76,7 +76,7 @@ export class ProxyWatchClient extends ProxyClient {
 
   #draw(): Watch {
     const [start, end] = this.pick(ranges);
-    const check = new WatchCheck(this.cluster.history, this.name, {
+    const check = new WatchCheck(this.cluster, this.name, {
       start: this.keyOf(start),
       end: end && this.keyOf(end),
       withPrevious: this.random.oneIn(6),

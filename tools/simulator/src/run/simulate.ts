@@ -13,7 +13,9 @@
 //   moment after one. With `--marks`, a search fails if no seed reaches one of them. Elections are aimed at members
 //   that return from an absence (faults/comebacks.ts). Most runs also steer (faults/steering.ts): they choose the
 //   next fault by the mark that a member reaches. After the plan, they lead the healed cluster into one rare state
-// after   another, and it must heal from each.
+//   after another, and it must heal from each.
+// - Faults also follow pauses. The scheduler reports each pause of long work, and a run that steers prolongs some,
+//   while it aims writes, a snapshot or damage at that member (faults/pause-aims.ts).
 // - Disks are checked without waiting for a crash. A copy loses power in the middle of an operation, and a member
 //   starts from it. It must have the vote and entries that the member promised in its messages, and no quorum of copies
 //   may elect a leader that lacks a committed entry. From a damaged copy it may refuse to start. Some copies first
@@ -26,6 +28,7 @@
 
 import { listenToMarks, turnKnobs } from '@quorate/ports';
 import { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
+import { listenToPauses } from '@quorate/scheduler';
 import { BackupDays } from '../backup-days/backup-days.ts';
 import { World } from '../backup-days/world.ts';
 import { loadWorkload } from '../bridge/load-workload.ts';
@@ -155,6 +158,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
   try {
     if (settings.busy === 0) await checkSharing(random.fork('sharing'));
     listenToMarks(onMark);
+    listenToPauses((own) => injector.beginsWork(own));
     turnKnobs((name, small) => {
       // Faults that damage pages know their usual size.
       if (name === 'newPageBytes' && settings.busy === 0) return undefined;
@@ -213,6 +217,7 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
     violations.addError('no exception', error);
   } finally {
     listenToMarks(undefined);
+    listenToPauses(undefined);
     turnKnobs();
     process.off('unhandledRejection', onStray);
   }

@@ -7,7 +7,7 @@ import {
   type LeaseGrantRequest,
   type RevisionRaiseRequest,
 } from '@quorate/protocol';
-import { SlicedWork, type Slices } from '@quorate/scheduler';
+import type { SlicedWork, Slices } from '@quorate/scheduler';
 import type { Permissions } from '../auth/entry-permissions.ts';
 import { hasRun } from '../cluster/successor.ts';
 import type { AppliedResults } from '../entry/applied-results.ts';
@@ -82,22 +82,23 @@ export class Applier {
   #dispatch(logged: LoggedRequest, index: number, isAwaited: boolean): AppliedResults[RequestKind] | undefined {
     const { state, onClusterVersion } = this.#targets;
     const { store, lessor, auth, clusterStore } = state;
+    const { turns } = store.sharing;
     switch (logged.kind) {
       case 'put':
         return store.put(logged.request);
       case 'deleteRange':
         // The deleted keys may fill much memory. The permissions, which depend on `prevKv`, have been checked by now.
         return this.#continue(
-          new SlicedWork(store.deleteRangeSliced(isAwaited ? logged.request : { ...logged.request, prevKv: false })),
+          turns.begin(store.deleteRangeSliced(isAwaited ? logged.request : { ...logged.request, prevKv: false })),
         );
       case 'txn':
-        return this.#continue(new SlicedWork(store.writeTxnSliced(logged.request, { isAwaited })));
+        return this.#continue(turns.begin(store.writeTxnSliced(logged.request, { isAwaited })));
       case 'compaction':
         return { ...store.compact(logged.request.revision), revision: store.revision };
       case 'leaseGrant':
         return this.#grant(logged.request);
       case 'leaseRevoke':
-        return this.#continue(new SlicedWork(this.#revoke(logged.request.id)));
+        return this.#continue(turns.begin(this.#revoke(logged.request.id)));
       case 'leaseCheckpoint':
         lessor.checkpoint(logged.request.checkpoints);
         return { revision: store.revision };
