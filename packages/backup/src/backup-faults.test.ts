@@ -133,7 +133,7 @@ it('a member that takes over after a compaction has what the one before had not 
   }
 });
 
-it('a restored cluster with the same id gets a timeline of its own', async () => {
+it('a cluster with the same id and other data gets a timeline of its own, and a restore asks', async () => {
   const before = await SmallCluster.create();
   const writer = before.writer();
   writer.start();
@@ -152,7 +152,9 @@ it('a restored cluster with the same id gets a timeline of its own', async () =>
   next.stop();
   const catalogs = await readCatalogs(before.target, clusterId);
   expect(catalogs).toHaveLength(2);
-  expect((await restored(before, {})).hash).toBe(await after.hash());
+  const refusal = await restored(before, {}).catch((error) => error);
+  const [, point = ''] = /choose one with --point: (\S+)/.exec(refusal.message) ?? [];
+  expect((await restored(before, { point })).hash).toBe(await after.hash());
   const atMs = catalogs[1]?.changes.at(-1)?.toMs ?? 0;
   expect((await restored(before, { atMs })).hash).toBe(await before.hash());
 });

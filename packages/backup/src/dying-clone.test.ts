@@ -136,41 +136,30 @@ it('an overruled clone that adds a segment without a head to its timeline turns 
   expect(writer.status.missingMs).toBeGreaterThan(0);
 });
 
-it.each(['the leader', 'another member', 'a late member', 'a silent member'])(
-  'a cluster that began empty does not continue a timeline with its last record if %s has the milestones',
-  async (who) => {
-    const original = await LoggedCluster.create();
-    const empty = await LoggedCluster.create({ beside: original });
-    const first = original.start();
-    original.put('old', '');
-    empty.put('new', '');
-    for (const cluster of [original, empty]) cluster.put('same', '');
-    await original.clock.advance(10 * second);
-    first.stop();
-    for (let count = 0; count < 10; count++) empty.put('later', '');
-    const { requestAt } = empty;
-    const milestones = empty.source.milestones();
-    empty.requestAt = (index) => (index > 10 ? requestAt(index) : undefined);
-    if (who !== 'the leader') {
-      const responseMs =
-        empty.clock.monotonicMs() + (who === 'another member' ? 0 : who === 'a late member' ? 8 : 999) * second;
-      empty.restart({
-        othersMilestones: async () => [empty.clock.monotonicMs() >= responseMs ? milestones : undefined],
-      });
-    }
-    empty.start();
-    await empty.clock.advance(120 * second);
-    if (who === 'a silent member') expect((await empty.restore()).content).toEqual(empty.content);
-    else await expect(empty.restore()).rejects.toMatchObject({ code: 'ambiguous' });
-  },
-);
+it('a cluster that was founded again does not continue a timeline although it has its last record', async () => {
+  const original = Object.assign(await LoggedCluster.create(), { originId: 'first' });
+  const empty = Object.assign(await LoggedCluster.create({ beside: original }), { originId: 'second' });
+  const first = original.start();
+  original.put('old', '');
+  empty.put('new', '');
+  for (const cluster of [original, empty]) cluster.put('same', '');
+  await original.clock.advance(10 * second);
+  first.stop();
+  for (let count = 0; count < 10; count++) empty.put('later', '');
+  const { requestAt } = empty;
+  empty.requestAt = (index) => (index > 10 ? requestAt(index) : undefined);
+  empty.start();
+  await empty.clock.advance(20 * second);
+  await expect(empty.restore()).rejects.toMatchObject({ code: 'ambiguous' });
+});
 
-it('milestones that have outlived a member’s data do not make its new cluster a clone', async () => {
+it('stamps that have outlived a member’s data do not make its new cluster a clone', async () => {
   const earlierCluster = await LoggedCluster.create();
   const cluster = await LoggedCluster.create();
   const memory = { disk: new SimulatedDisk(), path: '/backup-place' };
-  const before = earlierCluster.start({ memory, isResponsible: () => false });
+  const before = earlierCluster.start({ memory });
   await earlierCluster.write(20);
+  await earlierCluster.clock.advance(10 * second);
   before.stop();
 
   let isLeader = false;
@@ -189,18 +178,11 @@ it('milestones that have outlived a member’s data do not make its new cluster 
   expect((await cluster.restore()).content).toEqual(cluster.content);
 });
 
-it('a member keeps the milestones that its log passes while no key is written', async () => {
-  const cluster = await LoggedCluster.create();
-  for (let count = 0; count < 40; count++) cluster.setRole(`${count}`);
-  cluster.forgetPast(0);
-  expect(cluster.source.milestones()).toHaveProperty('32');
-});
-
 it('a listing during the storing of a segment keeps a rival that it has found', async () => {
   const { original, clock } = await cloned();
   const { source, target } = original;
   const format = { compression: compressionNow, random: new SeededRandom(1) };
-  const memory = { value: {}, addStamp() {} };
+  const memory = { value: {}, addStamps() {} };
   const context = { source, target, clock, format, marks: new TimeMarks(clock), memory, writer: '0000000b' };
   const shipping = await shippingFromNow(context as never, { timeline: earlier, runMs: 0, tail: { rivals: [] } });
   target.onPut = () => 500;

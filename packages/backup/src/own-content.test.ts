@@ -297,7 +297,7 @@ describe('an earlier timeline', () => {
   }
 
   it.each([
-    ['is no rival for a leader that has followed its cluster, but has never read the target', true],
+    ['is no rival for a leader that has never read the target, if its last writer is a member', true],
     ['is a rival for a leader that has lost its data, but not its memory', false],
   ])('%s', async (_, isSame) => {
     const original = await LoggedCluster.create();
@@ -312,12 +312,12 @@ describe('an earlier timeline', () => {
       writer.stop();
     }
     cluster.forgetPast(40);
-    cluster.restart();
+    cluster.restart(isSame ? { othersStamps: async () => [writers[0]?.stamps] } : {});
     const writer = cluster.start(options);
     await cluster.write(3);
     await cluster.clock.advance(10 * second);
     expect(writer.status.missingMs === 0).toBe(isSame);
-    expect(await readCatalogs(cluster.target)).toHaveLength(2);
+    expect(await readCatalogs(cluster.target)).toHaveLength(isSame ? 1 : 2);
     if (isSame) expect((await cluster.restore()).content).toEqual(cluster.content);
     else expect(await choicesOf(cluster)).toHaveLength(2);
   });
@@ -331,10 +331,11 @@ describe('an earlier timeline', () => {
     const former = cluster.start();
     await cluster.write(20);
     former.stop();
-    const remembered = others === 'same' ? former.milestones : { ...former.milestones, 8: 1 };
+    const remembered =
+      others === 'same' ? former.stamps : Object.fromEntries(Object.keys(former.stamps).map((index) => [index, 1]));
     let response: typeof remembered | undefined;
     cluster.forgetPast(40);
-    cluster.restart({ memberId: 'new', memberIds: () => undefined, othersMilestones: async () => [{}, response] });
+    cluster.restart({ memberId: 'new', memberIds: () => undefined, othersStamps: async () => [{}, response] });
     const writer = cluster.start({ memory: await memory() });
     await cluster.clock.advance(10 * second);
     expect(writer.status.problem).toContain('does not respond');

@@ -56,7 +56,7 @@ describe.for(recordings)('a recorded backup of format $recording, $name', ({ rec
 
   it('gives what its own release gave: the newest state, by time, by revision, and by the point of each', async () => {
     const { restore } = await recorded();
-    for (const { moment: query, revision, content } of restores.filter((_, at) => !key || at % 5 === 0)) {
+    for (const { query, revision, content } of restores.filter((_, at) => !key || at % 5 === 0)) {
       const first = await restore(query);
       expect.soft(first, JSON.stringify(query)).toMatchObject({ revision, content });
       expect.soft(await restore({ point: first.point }), first.point).toEqual(first);
@@ -75,7 +75,7 @@ describe.for(recordings)('a recorded backup of format $recording, $name', ({ rec
     expect(writer.status).toMatchObject({ missingMs: 0, failures: 0, restarts: format === 1 ? 0 : 1 });
     expect((await readCatalogs(target)).map(({ timeline }) => isFormat1(timeline))).toEqual([false, format === 1]);
     expect((await cluster.restore({ key })).content).toEqual(cluster.content);
-    for (const { moment: query, revision, content } of restores.filter(({ moment: query }) => query.atMs).slice(-3)) {
+    for (const { query, revision, content } of restores.filter(({ query }) => query.atMs).slice(-3)) {
       expect(await restore(query)).toMatchObject({ revision, content });
     }
   });

@@ -159,8 +159,8 @@ describe('between two listings of a large target', () => {
   });
 });
 
-/** Both apply the same entries, so that no milestone tells them apart for the next hundred. */
-function passMilestones(original: LoggedCluster, clone: LoggedCluster): void {
+/** Both have applied the same 128 entries. */
+function shareLog(original: LoggedCluster, clone: LoggedCluster): void {
   const [shared, own] = [original.requestAt, clone.requestAt];
   for (const cluster of [original, clone]) cluster.appliedIndex = 128;
   clone.requestAt = (index) => (index <= 128 ? shared(index) : own(index));
@@ -169,7 +169,7 @@ function passMilestones(original: LoggedCluster, clone: LoggedCluster): void {
 
 it('a writer that continues a timeline without proof from the log stores all of its roles', async () => {
   const { original, clone } = await twins();
-  passMilestones(original, clone);
+  shareLog(original, clone);
   await backUp(original, async () => original.setRole('of the original'));
   for (const name of ['of the clone', 'later']) clone.setRole(name);
   const { requestAt, appliedIndex } = clone;
@@ -182,10 +182,23 @@ it('a member that began empty was not restored from a timeline without stamps', 
   const original = await LoggedCluster.create();
   original.requestAt = () => undefined;
   await backUp(original, () => original.write(3));
-  const empty = Object.assign(await LoggedCluster.create({ beside: original }), { beganEmpty: true });
+  const empty = await LoggedCluster.create({ beside: original });
   for (let count = 0; count < 10; count++) empty.put('new', `${count}`);
   await backUp(empty);
   expect(await contentsOf(empty, await choicesOf(empty))).toEqual([empty.content, original.content]);
+});
+
+it('a copy of a member’s memory does not vouch for the roles in a timeline', async () => {
+  const { original, clone } = await twins();
+  const memory = { disk: new SimulatedDisk(), path: '/place' };
+  shareLog(original, clone);
+  await backUp(original, undefined, { memory });
+  await backUp(original, async () => original.setRole('of the original'));
+  for (const name of ['of the clone', 'later']) clone.setRole(name);
+  const { requestAt, appliedIndex } = clone;
+  clone.requestAt = (index) => (index >= appliedIndex ? requestAt(index) : undefined);
+  await backUp(clone, undefined, { memory });
+  expect((await clone.restore()).content).toEqual(clone.content);
 });
 
 describe('when one branch of a timeline overtakes the other', () => {
@@ -234,7 +247,7 @@ describe("a segment of a running machine's clone, which has the same writer's id
   async function withClonedSegment(seconds: number) {
     const { original, clone, clock, target } = await twins();
     const random = { bytes: (count: number) => new Uint8Array(count) };
-    passMilestones(original, clone);
+    shareLog(original, clone);
     await backUp(original);
     for (let count = 0; count < 25; count++) clone.put('of', 'the clone');
     const arrive = await heldBack(clone, () => backUp(clone, undefined, { random }));
@@ -261,19 +274,37 @@ describe("a segment of a running machine's clone, which has the same writer's id
   });
 });
 
-it.each([
-  ['production:/data', 'staging:/data', 1],
-  ['production:/data', 'production:/data', 0],
-  ['0123456789ab:/data', 'ba9876543210:/data', 0],
-])('data from %s that has outrun its timeline on %s has %i rivals', async (first, second, rivalTimelines) => {
+it('a member that has outrun its timeline proves it with the stamp on its disk', async () => {
   const cluster = await LoggedCluster.create();
   const memory = { disk: new SimulatedDisk(), path: '/place' };
-  await backUp(cluster, () => cluster.write(3), { memory, host: first });
+  await backUp(cluster, () => cluster.write(3), { memory });
   cluster.forgetPast();
   cluster.restart();
-  const writer = cluster.start({ memory, host: second });
+  cluster.start({ memory });
   await cluster.clock.advance(10_000);
-  expect(writer.status).toMatchObject({ rivalTimelines, isWriting: true });
+  expect((await cluster.restore()).content).toEqual(cluster.content);
+});
+
+it.each([true, false])('the last writer is replaced while the target is down: stamp copied %s', async (isCopied) => {
+  const cluster = await LoggedCluster.create();
+  const { clock, target } = cluster;
+  const former = cluster.start();
+  await cluster.write(20);
+  former.stop();
+  cluster.restart({ othersStamps: async () => [isCopied ? former.stamps : {}] });
+  const list = target.list.bind(target);
+  target.list = () => Promise.reject(new Error('down'));
+  const memory = { disk: new SimulatedDisk(), path: '/place' };
+  const follower = cluster.start({ memory, isResponsible: () => false });
+  await cluster.write(30);
+  follower.stop();
+  target.list = list;
+  cluster.forgetPast();
+  cluster.restart({ othersStamps: async () => [{}] });
+  cluster.start({ memory });
+  await clock.advance(10_000);
+  if (isCopied) expect((await cluster.restore()).content).toEqual(cluster.content);
+  else expect((await contentsOf(cluster, await choicesOf(cluster)))[0]).toEqual(cluster.content);
 });
 
 it.each([
@@ -285,7 +316,7 @@ it.each([
   const { original, clone: moved, clock, target } = await twins();
   // A compaction removes this record, which would prove whose timeline it is.
   for (const cluster of [original, moved]) cluster.put('counter', 'first');
-  passMilestones(original, moved);
+  shareLog(original, moved);
   const memory = { disk: new SimulatedDisk(), path: '/place' };
   await backUp(original, undefined, { memory, host: 'pod-1:/data' });
   const leader = other === 'none' ? undefined : original.start();
@@ -302,8 +333,8 @@ it.each([
     moved.restart();
   }
   target.list = list;
-  const othersMilestones = async () => [other === 'leader' ? leader?.milestones : {}];
-  moved.restart({ othersMilestones });
+  const othersStamps = async () => [other === 'leader' ? leader?.stamps : {}];
+  moved.restart({ othersStamps });
   const writer = moved.start({ memory, host: 'pod-3:/data' });
   await clock.advance(10_000);
   expect(writer.status).toMatchObject({ rivalTimelines, isWriting: true });
@@ -311,18 +342,16 @@ it.each([
 });
 
 it.each([
-  ['is a rival if its writer is a member, and none remembers it', 'b', { 3: 3 }, 1],
-  ['is no rival if its writer was removed', 'c', { 3: 3 }, 0],
-  ['is no rival if its writer may run etcd now', 'b', {}, 0],
-  ['is no rival for its writer, whose database was behind its log after a crash', 'a', { 3: 3 }, 0],
-])('a timeline that the data has outrun %s', async (_, memberId, ofOther, rivalTimelines) => {
+  ['is a rival if no member remembers its stamp, although the leader has written to it before', 'b', 1],
+  ['is no rival for its writer, whose database was behind its log after a crash', 'a', 0],
+])('a timeline that the data has outrun %s', async (_, memberId, rivalTimelines) => {
   const cluster = await LoggedCluster.create();
   const memory = { disk: new SimulatedDisk(), path: '/place' };
   await backUp(cluster, () => cluster.write(20), { memory });
   cluster.restart({ memberId });
   await backUp(cluster, () => cluster.write(3), memberId === 'a' ? { memory } : {});
   cluster.forgetPast();
-  cluster.restart({ memberIds: () => ['down', 'a', 'b'], othersMilestones: async () => [undefined, ofOther] });
+  cluster.restart({ memberIds: () => ['a', 'b', 'c'], othersStamps: async () => [{}, { 3: 3 }] });
   const log = Object.assign(cluster, { appliedIndex: 0, syncedIndex: cluster.appliedIndex });
   const writer = cluster.start({ memory });
   log.appliedIndex = log.syncedIndex;

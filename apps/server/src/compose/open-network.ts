@@ -175,7 +175,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
           admit: (request) => proof.requireNoClient(request),
           gateway: () => ownGateway(config, tls.clientListener),
           ...(backups && { backupTarget: (probe) => backups.report(probe) }),
-          milestones: () => JSON.stringify(backups?.milestones ?? {}),
+          stamps: () => JSON.stringify(backups?.stamps ?? {}),
           replace: (lost, request) => answerReplaceRequest(member, config.autoReplace === true, lost, request),
         },
         config.requestBytesMax,

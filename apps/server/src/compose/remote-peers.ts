@@ -39,7 +39,7 @@ export function remotePeers(
     respell: (urls, known) => respellUrls(urls, known, resolveHost),
     catchUp: (urls, timeoutMs) => client.catchUp(urls, timeoutMs),
     backupTarget: (urls, probe, timeoutMs) => client.backupTarget(urls, probe, timeoutMs),
-    milestones: (urls, timeoutMs) => client.milestones(urls, timeoutMs),
+    stamps: (urls, timeoutMs) => client.stamps(urls, timeoutMs),
     replace: (urls, lost, timeoutMs) =>
       client.replace(urls, encodeMember(lost), timeoutMs).then(
         () => undefined,

@@ -6,9 +6,9 @@ import { comparePositions, isBefore } from '../catalog/position.ts';
 import { UnencryptedError } from '../object/encoding.ts';
 import { type BackupEntry, lastRecordIn } from '../object/entry.ts';
 import { timelinesMax } from '../object/head.ts';
-import { type Milestones, type Reading, SegmentReader, type Summary } from '../object/segment.ts';
+import { type LogStamp, type Reading, SegmentReader, type Summary } from '../object/segment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
-import type { Descent, Relation } from './rivals.ts';
+import type { WriterMemory } from '../writer/writer-memory.ts';
 
 /** How many of a timeline's last segments are tried. */
 const segmentsMax = 8;
@@ -32,9 +32,21 @@ export interface TimelineEnd extends SegmentEnd {
 /** The member whose timeline is sought. */
 export interface Member {
   readonly source: BackupSource;
-  /** Has the milestones from before the source's start. */
-  readonly memory?: { readonly value: { readonly [Kind in 'milestones' | 'stamps']?: Milestones | undefined } };
+  readonly memory?: WriterMemory;
 }
+
+/** How a source relates to a segment. */
+export type Relation =
+  /** it provably continues the segment */
+  | 'own'
+  /** it is the same cluster, but the segment was read in another way, or from a member with other data */
+  | 'related'
+  /** it is provably another cluster, or one that has lost the segment's changes */
+  | 'foreign'
+  /** the last record is compacted, and no member has the stamp */
+  | 'unknown'
+  /** the same, but a member that does not respond may have it */
+  | 'pending';
 
 /**
  * Finds the timeline that a source provably continues; undefined if there is none. A cluster's id proves nothing: a
@@ -43,7 +55,6 @@ export interface Member {
 export async function findOwnTimeline(
   catalogs: readonly Catalog[],
   options: Member & Reading,
-  isOwn: typeof continues = async (own, end) => (await relationTo(own, end)) === 'own',
 ): Promise<TimelineEnd | undefined> {
   let chosen: TimelineEnd | undefined;
   for (const [index, catalog] of catalogs.slice(0, timelinesMax).entries()) {
@@ -54,15 +65,11 @@ export async function findOwnTimeline(
       const isOfOthers = error instanceof UnencryptedError || (index > 0 && error.code === 'key');
       if (!isOfOthers) throw error;
     });
-    if (end === undefined || !(await isOwn(options, end))) continue;
+    if (end === undefined || (await relationTo(options, end)) !== 'own') continue;
     if (end.summary?.chosen === undefined) return end;
     if (end.summary.chosen !== chosen?.summary?.chosen) chosen = end;
   }
   return chosen;
-}
-
-export function descentOf(end: SegmentEnd | undefined): Descent | undefined {
-  return end && { ...end.summary, isPolled: end.segment.kind === 'polled' };
 }
 
 /** Undefined if none of the timeline's last segments can be read. */
@@ -87,46 +94,34 @@ export async function readSegmentEnd(timeline: Timeline, segment: Segment, readi
   return { timeline, segment, summary, lastRecord };
 }
 
-/** Whether a source may add to a segment's timeline: not while a silent member may know that it is of other data. */
-export async function continues(own: Member, end: SegmentEnd): Promise<boolean> {
-  if ((await relationTo(own, end)) !== 'own') return false;
-  const { stamp, milestones } = end.summary ?? {};
-  if (stamp && own.source.hasApplied?.(stamp)) return true;
-  const { agree, isPending } = await compareMilestones(own, milestones);
-  return agree ?? !isPending;
-}
-
 export async function relationTo(own: Member, end: SegmentEnd): Promise<Relation> {
-  const relation = await relationNow(own, end);
-  if (relation === 'own') return relation;
+  if ((await relationNow(own, end)) === 'own') return 'own';
   // A new leader may not have applied all that the one before has stored.
   await own.source.catchUp?.();
-  return relationNow(own, end);
+  const relation = await relationNow(own, end);
+  if (relation !== 'unknown' || !end.summary?.stamp || !own.memory) return relation;
+  const haveAllResponded = await learnStamps(own.source, own.memory);
+  const learned = await relationNow(own, end);
+  return learned === 'unknown' && !haveAllResponded ? 'pending' : learned;
 }
 
-export function knownMilestones({ source, memory }: Member): Milestones {
-  return { ...memory?.value.stamps, ...memory?.value.milestones, ...source.milestones?.() };
+export function isSameCluster(relation: Relation): boolean {
+  return relation === 'own' || relation === 'related';
 }
 
-/**
- * Whether stored milestones agree with this cluster's; undefined if they have none in common. A member that has caught
- * up by snapshot lacks them, and asks the others. The result is pending if only a silent member could tell. `blankIds`
- * are the members that are silent, run etcd or take no backups.
- */
-export async function compareMilestones(
-  own: Member,
-  stored: Milestones = {},
-): Promise<{ readonly agree: boolean | undefined; readonly isPending: boolean; readonly blankIds: readonly string[] }> {
-  const known = knownMilestones(own);
-  const matchesOf = (other: Milestones = {}) =>
-    Object.entries(stored).flatMap(([index, crc]) => (index in other ? [other[index] === crc] : []));
-  const asks = matchesOf(known).length === 0 && Object.keys(stored).length > 0;
-  const otherIds = own.source.memberIds?.()?.filter((id) => id !== own.source.memberId) ?? [];
-  const responses = asks ? ((await own.source.othersMilestones?.()) ?? []) : [];
-  const matches = [known, ...responses].flatMap((each) => matchesOf(each));
-  const agree = matches.length > 0 ? !matches.includes(false) : undefined;
-  const blankIds = otherIds.filter((_, at) => asks && Object.keys(responses[at] ?? {}).length === 0);
-  return { agree, isPending: agree === undefined && responses.includes(undefined), blankIds };
+/** Whether the cluster has applied an entry; undefined if neither the member's log nor its memory tells. */
+export function hasApplied({ source, memory }: Member, stamp: LogStamp): boolean | undefined {
+  const crc = memory?.value.stamps?.[stamp.index];
+  return source.hasApplied?.(stamp) ?? (crc === undefined ? undefined : crc === stamp.crc);
+}
+
+/** Remembers the stamps of the other members, since all have one log. Resolves with whether all have responded. */
+export async function learnStamps(source: BackupSource, memory: WriterMemory): Promise<boolean> {
+  const responses = (await source.othersStamps?.()) ?? [];
+  await memory.settled;
+  // A forced start may give other entries the indexes that this member has not reached.
+  if (responses.length > 0) memory.addStamps(Object.assign({}, ...responses), source.step ?? 0);
+  return !responses.includes(undefined);
 }
 
 async function relationNow(own: Member, { timeline, segment, summary, lastRecord }: SegmentEnd): Promise<Relation> {
@@ -135,22 +130,20 @@ async function relationNow(own: Member, { timeline, segment, summary, lastRecord
   try {
     // The steps of a polled cluster and those of a log cannot be compared.
     const hasSameSteps = isFormat1(timeline) || (view.step === undefined) === (segment.kind === 'polled');
-    const isInLog = summary?.stamp && source.hasApplied?.(summary.stamp);
+    const isApplied = summary?.stamp && hasApplied(own, summary.stamp);
     const step = (hasSameSteps ? view.step : undefined) ?? segment.end.step;
-    if (isInLog === false) return 'foreign';
-    // Two clusters that began empty may have the same last record, because their clients do the same.
-    if (!isInLog && (await compareMilestones(own, summary?.milestones)).agree === false) return 'foreign';
-    if (isBefore({ revision: view.revision, step }, segment.end)) return isInLog ? 'related' : 'foreign';
+    if (isApplied === false) return 'foreign';
+    if (isBefore({ revision: view.revision, step }, segment.end)) return isApplied ? 'related' : 'foreign';
     if (lastRecord === undefined) {
       // Only a log tells a cluster from another one that had no keys yet. Without a log, every cluster continues that.
       const isEmpty = segment.end.revision === 1 && !summary?.stamp && !source.stamp?.();
-      return hasSameSteps && (isInLog || isEmpty) ? 'own' : 'unknown';
+      return hasSameSteps && (isApplied || isEmpty) ? 'own' : 'unknown';
     }
     const revision = mainOf(lastRecord.key);
     if (revision > view.revision) return 'foreign';
     if (await view.contains(lastRecord.key, lastRecord.value)) return hasSameSteps ? 'own' : 'related';
-    if (revision <= source.compactRevision) return isInLog ? 'own' : 'unknown';
-    return isInLog ? 'related' : 'foreign';
+    if (revision <= source.compactRevision) return isApplied ? 'own' : 'unknown';
+    return isApplied ? 'related' : 'foreign';
   } finally {
     view.close();
   }

@@ -37,8 +37,6 @@ export interface Summary {
   readonly restoredFrom?: Readonly<Record<string, number>> | undefined;
   /** Where its writer ran. */
   readonly host?: string | undefined;
-  /** Those that its writer knew. */
-  readonly milestones?: Milestones | undefined;
   /** For a polled cluster, the SHA-256 of the leases at `end`. */
   readonly stateHash?: string | undefined;
 }
@@ -74,18 +72,12 @@ export interface LogStamp {
   readonly crc: number;
   /** What the cluster was restored from, if it was. */
   readonly origin?: string | undefined;
+  /** Tells apart clusters that were founded or restored separately. Undefined if that is not known. */
+  readonly originId?: string | undefined;
 }
 
-/**
- * The checksums of the requests at some indexes of the log. Members remember them, so they tell a cluster from another
- * one with the same id when log and history have been compacted.
- */
-export type Milestones = Readonly<Record<string, number>>;
-
-/** Milestones are at powers of two. The first 16 entries all count, because many of them have no request. */
-export function milestoneAfter(index: number): number {
-  return index < 16 ? index + 1 : 2 * index;
-}
+/** The checksums of stamps, by their indexes. */
+export type Stamps = Readonly<Record<string, number>>;
 
 /** Whether two stamps prove that they come from different logs. */
 export function contradict(a: LogStamp | undefined, b: LogStamp | undefined): boolean {

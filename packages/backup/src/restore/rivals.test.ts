@@ -71,9 +71,9 @@ it.each(['a stamp', 'a proof'])(
     if (what === 'a stamp') cluster.requestAt = () => undefined;
     else {
       const backMs = cluster.clock.monotonicMs() + minute;
-      const othersMilestones = async () => [cluster.clock.monotonicMs() > backMs ? former.milestones : undefined];
+      const othersStamps = async () => [cluster.clock.monotonicMs() > backMs ? former.stamps : undefined];
       cluster.forgetPast();
-      cluster.restart({ othersMilestones });
+      cluster.restart({ othersStamps });
     }
     const writer = cluster.start();
     await cluster.write(3);
@@ -124,7 +124,7 @@ it('a late timeline without any request is settled when the first keys come', as
 });
 
 it.each([true, false])(
-  'a timeline without milestones is no rival if a member knows its last entry: %s',
+  'a timeline that the data has outrun is no rival if a member knows its last entry: %s',
   async (knows) => {
     const cluster = await LoggedCluster.create();
     cluster.appliedIndex = 1100;
@@ -134,7 +134,7 @@ it.each([true, false])(
     await cluster.write(20);
     former.stop();
     cluster.forgetPast();
-    cluster.restart({ othersMilestones: async () => [knows ? former.milestones : {}] });
+    cluster.restart({ othersStamps: async () => [knows ? former.stamps : {}] });
     const writer = cluster.start({ memory: { disk: new SimulatedDisk(), path: '/state' } });
     await cluster.write(20);
     expect(writer.status.rivalTimelines).toBe(knows ? 0 : 1);
@@ -371,7 +371,7 @@ it.each([
   { ahead: 15, restarts: false },
   { ahead: 0, restarts: true },
   { ahead: 0, restarts: true, lost: '/bases/' },
-])('early milestones do not vouch for a timeline beside a clone’s: %o', async ({ ahead, restarts, lost }) => {
+])('a shared past does not vouch for a timeline beside a clone’s: %o', async ({ ahead, restarts, lost }) => {
   const { original, clone, target } = await cloned();
   const dying = original.start();
   await original.write(10);

@@ -1,7 +1,7 @@
 // Other clusters may have written to the same target: under the same id, and after a clone even to the same timeline.
 
 import { haveOtherChanges, readOtherBranches } from '../ancestry/other-branches.ts';
-import { descentOf, readEnd } from '../ancestry/own-timeline.ts';
+import { readEnd } from '../ancestry/own-timeline.ts';
 import { rivalsOf } from '../ancestry/rivals.ts';
 import { BackupError, ignoreUnreadable } from '../backup-error.ts';
 import type { Catalog, Segment } from '../catalog/catalog.ts';
@@ -19,7 +19,7 @@ export async function rivalTimelines(
   own: Catalog | undefined = catalogs[0],
 ): Promise<readonly Catalog[]> {
   if (own === undefined || catalogs.every((each) => each === own || each.copies.length === 0)) return [];
-  return rivalsOf(own, descentOf(await readEnd(own, reading)), catalogs);
+  return rivalsOf(own, (await readEnd(own, reading))?.summary, catalogs);
 }
 
 /** Where a segment was written; undefined if it does not tell, or cannot be read. */

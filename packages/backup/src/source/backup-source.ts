@@ -1,6 +1,6 @@
 import type { Position } from '../catalog/position.ts';
 import type { EntryBlocks } from '../object/entry.ts';
-import type { Compaction, LogStamp, Milestones } from '../object/segment.ts';
+import type { Compaction, LogStamp, Stamps } from '../object/segment.ts';
 
 /** What is backed up: a member's database, or a cluster that is watched from outside. */
 export interface BackupSource {
@@ -32,16 +32,14 @@ export interface BackupSource {
   stamp?(): LogStamp | undefined;
   /** Whether that entry was applied here; undefined if the log no longer tells. */
   hasApplied?(stamp: LogStamp): boolean | undefined;
-  /** Those that it has seen since it started. */
-  milestones?(): Milestones;
-  /** Those that each other member remembers, in the order of `memberIds`; undefined for one that does not respond. */
-  othersMilestones?(): Promise<readonly (Milestones | undefined)[]>;
+  /** The stamps that each other member remembers; undefined for one that does not respond. */
+  othersStamps?(): Promise<readonly (Stamps | undefined)[]>;
   /** Resolves when the source has everything that its cluster has committed so far. */
   catchUp?(): Promise<void>;
   /** What the cluster was restored from, if it was. */
   readonly origin?: string | undefined;
-  /** Whether it is known not to have been restored. */
-  readonly beganEmpty?: boolean;
+  /** Tells it from a cluster that was founded or restored separately, if that is known. */
+  readonly originId?: string | undefined;
   /**
    * Resolves with true if a majority of the members has the keys of a revision as this source has them, and with false
    * if a majority has others. Otherwise rejects, with `isDisputed` in the error if any member had others. It is called

@@ -7,7 +7,7 @@ import { limits } from '@quorate/scheduler';
 import { BackupError } from '../backup-error.ts';
 import type { Position } from '../catalog/position.ts';
 import type { EntryBlocks } from '../object/entry.ts';
-import { type Compaction, type LogStamp, type Milestones, milestoneAfter } from '../object/segment.ts';
+import type { Compaction, LogStamp, Stamps } from '../object/segment.ts';
 import type { BackupSource, SourceCopy, SourceView } from './backup-source.ts';
 import { DatabaseView } from './database-view.ts';
 import { RecentRecords } from './recent-records.ts';
@@ -30,8 +30,8 @@ export interface AppliedLog {
   readonly syncedIndex?: number;
   /** Identifies the data that the cluster was restored from; undefined if it began empty, or that is not known. */
   readonly origin?: string | undefined;
-  /** Whether the member is known to have begun without data. */
-  readonly beganEmpty?: boolean;
+  /** The same on all members, and another one after each founding or restore; undefined if it is not known. */
+  readonly originId?: string | undefined;
   /** The request in an applied entry: empty if it has none, undefined if the log no longer has the entry. */
   requestAt(index: number): Uint8Array | undefined;
   /** Resolves when everything that is committed now has been applied. */
@@ -52,7 +52,7 @@ export interface DatabaseSourceOptions {
 
 /** How the member's data compares with that of the others. `BackupSource` explains the functions. */
 export type Peers = Required<Pick<BackupSource, 'memberId' | 'memberIds' | 'suspects' | 'confirm'>> &
-  Pick<BackupSource, 'othersMilestones'>;
+  Pick<BackupSource, 'othersStamps'>;
 
 /** Backs up a member beside its normal work: the newest changes as they are made, and others from its database. */
 export class DatabaseSource implements BackupSource {
@@ -67,8 +67,6 @@ export class DatabaseSource implements BackupSource {
   /** The newest record's revision, and the index that was applied before its entry. */
   #recordRevision = 0;
   #recordAppliedIndex = -1;
-  readonly #milestones: Record<string, number> = {};
-  #nextMilestone = 1;
 
   constructor(options: DatabaseSourceOptions) {
     this.clusterId = options.clusterId;
@@ -108,8 +106,8 @@ export class DatabaseSource implements BackupSource {
     return this.#log?.origin;
   }
 
-  get beganEmpty(): boolean {
-    return this.#log?.beganEmpty ?? false;
+  get originId(): string | undefined {
+    return this.#log?.originId;
   }
 
   get memberId(): string | undefined {
@@ -166,31 +164,24 @@ export class DatabaseSource implements BackupSource {
     for (let index = appliedIndex; index > Math.max(0, appliedIndex - stampEntriesMax); index--) {
       const request = this.#log?.requestAt(index);
       if (request !== undefined && request.length > 0)
-        return { index, crc: zlib.crc32(request), origin: this.#log?.origin };
+        return { index, crc: zlib.crc32(request), origin: this.origin, originId: this.originId };
     }
     return undefined;
   }
 
-  hasApplied({ index, crc, origin }: LogStamp): boolean | undefined {
+  hasApplied({ index, crc, origin, originId }: LogStamp): boolean | undefined {
     if (this.#log === undefined) return undefined;
     if (index > this.#log.appliedIndex) return false;
     const request = this.#log.requestAt(index);
     if (request !== undefined) return request.length > 0 && zlib.crc32(request) === crc;
     // A restored cluster has the last record of the one that it comes from, so that record must not decide.
-    return origin === this.#log.origin ? undefined : false;
+    // So may one that began empty, if its clients do the same.
+    const isSame = originId && this.originId ? originId === this.originId : origin === this.origin;
+    return isSame ? undefined : false;
   }
 
-  milestones(): Milestones {
-    while (this.#nextMilestone <= (this.#log?.appliedIndex ?? 0)) {
-      const request = this.#log?.requestAt(this.#nextMilestone);
-      if (request !== undefined && request.length > 0) this.#milestones[this.#nextMilestone] = zlib.crc32(request);
-      this.#nextMilestone = milestoneAfter(this.#nextMilestone);
-    }
-    return this.#milestones;
-  }
-
-  async othersMilestones(): Promise<readonly (Milestones | undefined)[]> {
-    return (await this.#peers?.othersMilestones?.()) ?? [];
+  async othersStamps(): Promise<readonly (Stamps | undefined)[]> {
+    return (await this.#peers?.othersStamps?.()) ?? [];
   }
 
   async catchUp(): Promise<void> {
@@ -252,13 +243,10 @@ export class DatabaseSource implements BackupSource {
       records.add(key, value);
       this.#recordRevision = mainOf(key);
       this.#recordAppliedIndex = this.#log?.appliedIndex ?? -1;
-      // Under load, the log keeps only the last few seconds.
-      if (this.#recordAppliedIndex >= this.#nextMilestone) this.milestones();
     };
     backend.recordListener = recordListener;
     backend.stateListener = (bucket, key, value) => {
       if (StateJournal.isState(bucket)) journal.add(this.#positionOfChange(), bucket, key, value);
-      this.milestones();
     };
     backend.metaListener = (key, value) => {
       if (Buffer.compare(key, scheduledCompactionKey) !== 0) return;

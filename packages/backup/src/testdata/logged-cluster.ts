@@ -18,6 +18,7 @@ let clusters = 0;
 export class LoggedCluster implements AppliedLog {
   appliedIndex = 1;
   origin: string | undefined;
+  originId: string | undefined;
   source: DatabaseSource;
   readonly clock: VirtualClock;
   readonly target: FaultyTarget;

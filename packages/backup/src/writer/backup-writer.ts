@@ -1,5 +1,4 @@
 import { type Clock, type Logger, Periodic, type Random } from '@quorate/ports';
-import { knownMilestones } from '../ancestry/own-timeline.ts';
 import { BackupError } from '../backup-error.ts';
 import { type Catalog, readOutlines } from '../catalog/catalog.ts';
 import { type Expired, expired, isEmpty, removeExpired } from '../catalog/expired.ts';
@@ -7,13 +6,13 @@ import { memberTagOf, type Timeline, tagDigits } from '../catalog/names.ts';
 import { newestBranchesOf } from '../catalog/plan.ts';
 import { type Compression, zstd } from '../object/compression.ts';
 import type { EncryptionKey } from '../object/encryption-key.ts';
-import { lastMsOf, type Milestones, milestoneAfter } from '../object/segment.ts';
+import { lastMsOf, type Stamps } from '../object/segment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
 import type { BackupTarget } from '../target/backup-target.ts';
 import { Audit, type Coverage, coverageOf, endedBytesOf } from './audit.ts';
 import type { BackupStatus } from './backup-status.ts';
 import { BaseBackups } from './base-backups.ts';
-import { beginShipping, rememberMilestones, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
+import { beginShipping, shippingFromHead, shippingFromNow } from './begin-shipping.ts';
 import { Job } from './job.ts';
 import { KnownTarget } from './known-target.ts';
 import { RivalWatch } from './rival-watch.ts';
@@ -98,7 +97,6 @@ export class BackupWriter {
   #responsibleMs = Number.NEGATIVE_INFINITY;
   /** When the last attempt at a base backup began, by the writers' running time. */
   #baseBegunRunMs = 0;
-  #nextMilestone = 1;
   #endedBytes = 0;
   #restarts = 0;
   #evictions = 0;
@@ -112,7 +110,7 @@ export class BackupWriter {
     const { host, isResponsible, adviceOf } = options;
     const adviceFor = (condition: BackupCondition) => (adviceOf ? { 'what-to-do': adviceOf(condition) } : {});
     const writer = `${tag}${digits.slice(tagDigits)}`;
-    const remembered = new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger, host);
+    const remembered = new WriterMemory(memory, `${source.clusterId} ${target.url}`, logger);
     const own = { tag, host, writer, begunBases: new Set<string>(), memory: remembered, marks: new TimeMarks(clock) };
     const format = { compression, random, key };
     this.#context = { source, target, clock, logger, adviceFor, isResponsible, format, ...own };
@@ -166,9 +164,9 @@ export class BackupWriter {
     return this.#jobs.base.running !== undefined;
   }
 
-  /** What this member remembers of its cluster's log. */
-  get milestones(): Milestones {
-    return knownMilestones(this.#context);
+  /** The entries of the log with which the cluster's last segments end, as far as this member knows. */
+  get stamps(): Stamps {
+    return this.#context.memory.value.stamps ?? {};
   }
 
   /** Tells another member whether this one sees its target. */
@@ -244,8 +242,6 @@ export class BackupWriter {
   #tick(): void {
     const { source, marks, clock } = this.#context;
     marks.note(source);
-    if ((source.step ?? 0) >= this.#nextMilestone) void rememberMilestones(this.#context);
-    while ((source.step ?? 0) >= this.#nextMilestone) this.#nextMilestone = milestoneAfter(this.#nextMilestone);
     if (this.#isFlushing) return;
     this.#pollSuspects();
     this.#saved.tick();
@@ -327,7 +323,6 @@ export class BackupWriter {
     const [{ source, target, clock }, { left }] = [this.#context, this.#state];
     await this.#suspects.store();
     await this.#suspects.requireCleared();
-    await rememberMilestones(this.#context);
     const abandoned = new AbortController();
     const listing = readOutlines(target, source.clusterId, clock, abandoned.signal);
     const slow = Promise.withResolvers<undefined>();

@@ -1,35 +1,24 @@
 import { assert } from '@quorate/ports';
 import {
-  compareMilestones,
-  continues,
-  descentOf,
   findOwnTimeline,
+  hasApplied,
+  isSameCluster,
   readEnd,
   readSegmentEnd,
   relationTo,
   type SegmentEnd,
   type TimelineEnd,
 } from '../ancestry/own-timeline.ts';
-import { descends, type Evidence, type Lineage, lineageAfter } from '../ancestry/rivals.ts';
+import { type Earlier, type Lineage, lineageAfter } from '../ancestry/rivals.ts';
 import { ignoreUnlessMissing, ignoreUnreadable } from '../backup-error.ts';
 import { type Catalog, isSuspect, newestKnown, newestRunMs } from '../catalog/catalog.ts';
-import {
-  chosenNoteName,
-  isFormat1,
-  memberTagOf,
-  newTimeline,
-  notesPrefix,
-  numberOf,
-  type Timeline,
-} from '../catalog/names.ts';
+import { chosenNoteName, isFormat1, newTimeline, notesPrefix, numberOf, type Timeline } from '../catalog/names.ts';
 import { reportDamage } from '../catalog/notes.ts';
 import { currentTimelines } from '../catalog/spans.ts';
 import { readHeads, timelinesMax } from '../object/head.ts';
-import type { Milestones } from '../object/segment.ts';
 import { tailOf } from './read-batch.ts';
 import { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
-import { reachedBy } from './writer-memory.ts';
 
 /** A former leader's objects may arrive late again. What goes on after this many new timelines is a clone. */
 const overlapsMax = 2;
@@ -64,7 +53,7 @@ export async function beginShipping(
   const { source, target, format, clock } = context;
   const runMs = newestRunMs(catalogs);
   const later = catalogs.filter(({ timeline }) => isLater(timeline, left));
-  const end = await findOwnTimeline(later, context, continues);
+  const end = await findOwnTimeline(later, context);
   const hasSuspects = end !== undefined && isSuspect(end.catalog);
   if (end?.summary !== undefined && !hasSuspects) {
     await reportDamage(target, end.timeline, end.damaged).catch(() => {});
@@ -104,7 +93,7 @@ export async function shippingFromHead(
     runMs = Math.max(runMs, segment.runMs);
     const end = await readSegmentEnd(timeline, segment, context).catch(ignoreUnreadable);
     if (end === undefined || !isLater(timeline, left)) return undefined;
-    if (!(await continues(context, end))) continue;
+    if ((await relationTo(context, end)) !== 'own') continue;
     // The source may be a clone with a timeline of its own, unless it remembers this one.
     if (end.summary?.chosen !== undefined && context.memory.value.timelineId !== timeline.id) return undefined;
     const notes = (await context.target.list(notesPrefix(timeline))).map(({ name }) => name);
@@ -138,25 +127,17 @@ function shippingAfter(context: WriterContext, end: SegmentEnd, runMs: number): 
     timeline.clusterId === source.clusterId && !isBehind,
     'one cluster: a member has the timeline that it continues',
   );
-  void rememberMilestones(context, summary.milestones);
   const tail = tailOf(summary, lastRecord, segment.authRevision);
-  // The same last record says nothing about users, roles and leases. The log proves that they are the source's. Under
-  // load it keeps only a few seconds, so the member must have found the timeline to be its own before.
-  const isRemembered = memory.value.timelineId === timeline.id && !memory.hasMoved;
-  const isProven = tail.stamp ? (source.hasApplied?.(tail.stamp) ?? isRemembered) : source.stamp?.() === undefined;
+  // The same last record says nothing about users, roles and leases. The stamp proves that they are the source's. Under
+  // load the log keeps only a few seconds, so it is enough that this process has followed the timeline.
+  const hasFollowed = memory.confirmedTimelineId === timeline.id;
+  const isProven = tail.stamp ? (hasApplied(context, tail.stamp) ?? hasFollowed) : source.stamp?.() === undefined;
   const hasState = tail.hasState && isProven;
   return new Shipping(context, { timeline, runMs, tail: { ...tail, hasState }, last: segment });
 }
 
 function isLater(timeline: Timeline, than: Left | undefined): boolean {
   return than === undefined || numberOf(timeline) > numberOf(than.timeline);
-}
-
-/** Adds those that the source has seen, and those of a segment that it continues. */
-export async function rememberMilestones({ source, memory }: WriterContext, inherited?: Milestones): Promise<void> {
-  await memory.settled;
-  const all = { ...inherited, ...memory.value.milestones, ...source.milestones?.() };
-  if (Object.keys(all).length > 0) memory.update({ milestones: reachedBy(source.step ?? 0, all) });
 }
 
 /**
@@ -182,11 +163,8 @@ export async function overlapsWithItself(
       if (tail.end.revision === 1) return undefined;
       continue;
     }
-    const evidence = await evidenceOn(context, catalog, end, { own: tail, overlaps: true });
-    // Just after a snapshot, the log has no entry for a stamp.
-    const hasStamps = end.summary?.stamp !== undefined && tail.stamp !== undefined;
-    const isComparable = hasStamps || evidence.milestonesAgree || evidence.knowsLastEntry;
-    if (!isComparable || !descends(evidence)) return evidence.isPending ? undefined : false;
+    const isAncestor = await descends(context, end, tail);
+    if (!isAncestor) return isAncestor;
   }
   return true;
 }
@@ -213,31 +191,28 @@ async function lineageOf(
     const before = (restorable[0] && (await readAnyEnd(context, restorable[0])))?.summary?.restoredFrom;
     return { rivals: [], restoredFrom: { ...before, ...(await context.memory.restoredFrom(context.clock.wallMs())) } };
   }
-  // Timelines that have ended before their first base backup show an overlap too.
-  const latest = catalogs.slice(0, catalogs.findIndex((each) => restorable.includes(each)) + 1);
-  const overlaps = latest.some((_, at) => currentTimelines(catalogs.slice(at)).length > 1);
-  const current = [];
+  const current: Earlier[] = [];
   for (const catalog of currentTimelines(restorable)) {
     const end = await readAnyEnd(context, catalog);
-    const evidence = await evidenceOn(context, catalog, end, { own: own?.summary, overlaps });
-    if (mayWait && evidence.isPending) {
+    const isAncestor = end ? await descends(context, end, own?.summary) : false;
+    if (mayWait && isAncestor === undefined) {
       throw new Error('a member that may know whether the last timeline is of this cluster does not respond');
     }
-    // The next leader may have only the early ones.
-    if (descends(evidence) && (evidence.milestonesAgree || evidence.knowsLastEntry))
-      await rememberMilestones(context, end?.summary?.milestones);
-    current.push({ catalog, descent: descentOf(end), evidence });
+    current.push({ catalog, lineage: end?.summary, isAncestor: isAncestor ?? false });
   }
   return lineageAfter(current, catalogs, forkedId);
 }
 
 /** Whoever has restored a cluster has chosen it, but only over the timelines before its first. */
 async function isNewlyRestored(context: WriterContext, restorable: readonly Catalog[]): Promise<boolean> {
-  const { origin } = context.source;
+  const { origin, originId } = context.source;
   if (origin === undefined) return false;
   for (const [index, catalog] of restorable.slice(0, timelinesMax).entries()) {
     const end = await readAnyEnd(context, catalog);
-    if (end ? end.summary?.stamp?.origin === origin : index === 0 && !isFormat1(catalog.timeline)) return false;
+    const stamp = end?.summary?.stamp;
+    // The same data counts under any id: a chart restores its old snapshot by itself when all volumes are lost.
+    const isOwn = stamp?.origin === origin || (originId !== undefined && stamp?.originId === originId);
+    if (end ? isOwn : index === 0 && !isFormat1(catalog.timeline)) return false;
   }
   return true;
 }
@@ -248,46 +223,23 @@ function readAnyEnd({ target, format }: WriterContext, catalog: Catalog): Promis
 }
 
 /**
- * Gathers what `descends` judges. `end` is undefined if it cannot be read. `own` is of a timeline that the source
- * continues, if there is one. The evidence is pending while a silent member may know more.
+ * Whether the source has all changes of a timeline, so that a restore may pass over that one; undefined while only a
+ * silent member could tell. `own` is of a timeline that the source continues, if there is one.
  */
-async function evidenceOn(
+async function descends(
   context: WriterContext,
-  catalog: Catalog,
-  end: SegmentEnd | undefined,
-  { own, overlaps }: { readonly own: Lineage | undefined; readonly overlaps: boolean },
-): Promise<Evidence & { readonly isPending: boolean }> {
-  const { source, memory } = context;
-  const { stamp, rivals = [], chosen, milestones } = end?.summary ?? {};
-  const isBehind = () => source.revision < newestKnown(catalog).end.revision;
-  const relation = end ? await relationTo(context, end) : isBehind() ? 'foreign' : 'unknown';
-  const [isUnreadable, isPolled] = [end === undefined && !isFormat1(catalog.timeline), end?.segment.kind === 'polled'];
-  const isRemembered = memory.value.timelineId === catalog.timeline.id;
-  const canRemember = isUnreadable || (stamp !== undefined && memory.isDurable);
-  const isUnproven = relation === 'unknown' || (relation === 'own' && !(stamp && source.hasApplied?.(stamp)));
-  await rememberMilestones(context);
-  const early = await compareMilestones(context, milestones);
-  // A polling writer has no data that could be cloned, and format 1 has only the wall clock to show an overlap.
-  const isSideBySide = overlaps && !isFormat1(catalog.timeline) && !isPolled;
-  const hasMoved = memory.hasMoved && source.step !== undefined;
-  // A staging copy of an idle cluster remembers its last entry too. Data that merely moves continues its timeline at
-  // once, unless the target is down. So after a move, the entry counts only if changes have been waiting.
-  // An overlap needs it too: a former leader may have stored a segment late.
-  const entryCounts = !hasMoved || isSideBySide || memory.value.unsavedSinceMs !== undefined;
-  const asks = relation === 'unknown' && stamp !== undefined && entryCounts;
-  const last = await compareMilestones(context, asks ? { [stamp.index]: stamp.crc } : {});
-  const writerId = source.memberIds?.()?.find((id) => end?.segment.writer.startsWith(memberTagOf(id)));
-  const writerWouldKnow = asks && writerId !== undefined && !last.blankIds.includes(writerId) && memory.isDurable;
-  return {
-    isPending: (early.isPending && isUnproven && !isRemembered) || (last.isPending && (isSideBySide || hasMoved)),
-    relation: last.agree === false ? 'foreign' : relation,
-    milestonesAgree: early.agree,
-    knowsLastEntry: last.agree === true,
-    needsLastEntry: isSideBySide || hasMoved || writerWouldKnow,
-    // A clone that runs beside its original remembers the original's timeline too.
-    isRemembered: isRemembered || canRemember ? isRemembered && !isSideBySide : undefined,
-    isContested: rivals.length > 0 || chosen !== own?.chosen,
-    isOverruled: own !== undefined && chosen !== undefined && chosen !== own.chosen,
-    mayBeRestored: !isUnreadable && !stamp && !isPolled && !isSideBySide && !source.beganEmpty && !isBehind(),
-  };
+  end: SegmentEnd,
+  own: Lineage | undefined,
+): Promise<boolean | undefined> {
+  const { rivals = [], chosen } = end.summary ?? {};
+  // The operator chooses an idle original over its clone. The clone still has the original's last entry, and its next
+  // timeline would undo the choice.
+  if (own !== undefined && chosen !== undefined && chosen !== own.chosen) return false;
+  const relation = await relationTo(context, end);
+  if (relation === 'pending') return undefined;
+  if (relation !== 'unknown') return isSameCluster(relation);
+  // etcd shows no log, so no proof outlasts a compaction, and each long pause of `backup run` would make restores ask.
+  const isPolled = end.segment.kind === 'polled' && context.source.step === undefined;
+  const isContested = rivals.length > 0 || chosen !== own?.chosen;
+  return isPolled && (!isContested || context.memory.value.timelineId === end.timeline.id);
 }

@@ -44,8 +44,7 @@ export class RivalWatch {
   /** Returns the rivals among the timelines of the cluster's id. */
   onListed(catalogs: readonly Catalog[], own: Own): readonly Catalog[] {
     const catalog = catalogs.find(({ timeline }) => timeline.id === own.timeline.id);
-    const descent = { ...own.tail, isPolled: this.#context.source.step === undefined };
-    const rivals = catalog ? rivalsOf(catalog, catalog.changes.length > 0 ? descent : undefined, catalogs) : [];
+    const rivals = catalog ? rivalsOf(catalog, catalog.changes.length > 0 ? own.tail : undefined, catalogs) : [];
     // Without a base backup, the gauge counts anyway.
     if (!catalog?.copies.length) return rivals;
     const problem = 'another cluster with this id may have a timeline in the backup target, so a restore needs --point';

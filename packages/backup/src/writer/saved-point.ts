@@ -1,7 +1,7 @@
-import { findOwnTimeline } from '../ancestry/own-timeline.ts';
-import { newestKnown, readOutlines, segmentCountOf } from '../catalog/catalog.ts';
-import { headName, isFormat1 } from '../catalog/names.ts';
-import { endOfRevision, isBefore, type Position } from '../catalog/position.ts';
+import { findOwnTimeline, learnStamps } from '../ancestry/own-timeline.ts';
+import { readOutlines, segmentCountOf } from '../catalog/catalog.ts';
+import { headName } from '../catalog/names.ts';
+import { isBefore, type Position } from '../catalog/position.ts';
 import { windowsOf } from '../catalog/spans.ts';
 import { type Head, readHead, readHeads } from '../object/head.ts';
 import type { WriterContext } from './writer-context.ts';
@@ -13,6 +13,8 @@ const patienceMs = 120_000;
 const patienceMsPerSegment = 100;
 /** A wait of this many milliseconds is longer than usual, and is remembered across a restart. */
 const rememberedMsMin = 20_000;
+/** During such a wait, a member copies the others' stamps at this interval, in milliseconds. */
+const stampsEveryMs = 60_000;
 
 /**
  * The newest position that this member knows to be restorable, whether it leads or not. A new leader counts from it.
@@ -29,6 +31,7 @@ export class SavedPoint {
   #isLate = false;
   #askAtMs = 0;
   #listAtMs = 0;
+  #stampsAtMs = 0;
 
   constructor(context: WriterContext) {
     const { memory, clock } = context;
@@ -58,6 +61,11 @@ export class SavedPoint {
     const [wallMs, storedMs = Number.POSITIVE_INFINITY] = [clock.wallMs() - ageMs, memory.value.unsavedSinceMs];
     if (ageMs >= rememberedMsMin && Math.abs(wallMs - storedMs) > rememberedMsMin) {
       memory.update({ unsavedSinceMs: Math.round(wallMs) });
+    }
+    // The last writer may be replaced before the target returns, and its stamp is the proof for the next one.
+    if (ageMs >= rememberedMsMin && clock.monotonicMs() >= this.#stampsAtMs) {
+      this.#stampsAtMs = clock.monotonicMs() + stampsEveryMs;
+      void learnStamps(source, memory);
     }
     if (ageMs < rememberedMsMin && memory.value.unsavedSinceMs !== undefined && this.#position.revision > 0) {
       memory.update({ unsavedSinceMs: undefined });
@@ -99,31 +107,21 @@ export class SavedPoint {
     };
     const isKnown = this.#headName !== undefined && isOwn(await readHead(context, this.#headName));
     if (isKnown && this.#ageMs < rememberedMsMin) return false;
-    const foreign = new Set<string>();
-    for await (const head of readHeads(context, context.source.clusterId)) {
-      // An entry that this member has not reached yet contradicts nothing.
-      const stamp = head.stamp && head.stamp.index <= (context.source.step ?? 0) ? head.stamp : undefined;
-      if (stamp && context.source.hasApplied?.(stamp) === false) foreign.add(head.timeline.id);
-      else if (isOwn(head)) break;
-    }
+    for await (const head of readHeads(context, context.source.clusterId)) if (isOwn(head)) break;
     if (this.#ageMs < patienceMs || context.clock.monotonicMs() < this.#listAtMs) return false;
-    await this.#list(foreign);
+    await this.#list();
     return true;
   }
 
-  /** A leader of an earlier release stores no head. The heads of the `foreign` timelines contradict this log. */
-  async #list(foreign: ReadonlySet<string>): Promise<void> {
+  /** The head may be missing, or the log too short for its stamp. */
+  async #list(): Promise<void> {
     const { source, target, clock, memory } = this.#context;
     const catalogs = await readOutlines(target, source.clusterId, clock);
     this.#listAtMs = clock.monotonicMs() + Math.max(patienceMs, patienceMsPerSegment * segmentCountOf(catalogs)) / 4;
-    // This member may have no proof at hand. A timeline that is ahead of it is certainly another cluster's.
-    const plausible = catalogs.slice(0, 1).find((each) => newestKnown(each).end.revision <= source.revision);
-    const proven = (await findOwnTimeline(catalogs, this.#context))?.catalog;
-    if (proven !== undefined) memory.update({ timelineId: proven.timeline.id });
-    const own = proven ?? (plausible && !foreign.has(plausible.timeline.id) ? plausible : undefined);
+    const own = (await findOwnTimeline(catalogs, this.#context))?.catalog;
+    if (own !== undefined) memory.update({ timelineId: own.timeline.id });
     const to = own && windowsOf(own).at(-1)?.to;
-    // Format 1 has no steps.
-    if (own && to) this.#learn(isFormat1(own.timeline) ? endOfRevision(to.revision) : to);
+    if (to !== undefined) this.#learn(to);
   }
 
   #learn(position: Position): void {

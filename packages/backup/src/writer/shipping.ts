@@ -1,6 +1,6 @@
 import { assert, parentOf } from '@quorate/ports';
 import { otherBranchesOf } from '../ancestry/other-branches.ts';
-import { readSegmentEnd, relationTo } from '../ancestry/own-timeline.ts';
+import { isSameCluster, readSegmentEnd, relationTo } from '../ancestry/own-timeline.ts';
 import { ignoreUnreadable } from '../backup-error.ts';
 import { type Catalog, newestRunMs, readOutlines, type Segment } from '../catalog/catalog.ts';
 import type { BaseBackup } from '../catalog/listed-bases.ts';
@@ -155,7 +155,7 @@ export class Shipping {
 
   /** Stores the changes since the last call, at most one segment of them. `isCovered` is for the head. */
   async ship(isCovered: () => boolean): Promise<ShipResult> {
-    const { source, marks, target, clock } = this.#context;
+    const { source, marks, target, clock, memory } = this.#context;
     if (this.#isForked) return 'forked';
     const isRetry = this.#pending !== undefined;
     if (this.#pending === undefined) {
@@ -164,8 +164,11 @@ export class Shipping {
       if (typeof batch === 'string') return batch;
       const isIdle = comparePositions(batch.summary.end, this.position) === 0;
       if (isIdle && this.#storedMs > this.#readMs - idleMsMax) return 'current';
-      if (batch.summary.stamp) this.#context.memory.addStamp(batch.summary.stamp);
+      const { stamp } = batch.summary;
+      if (stamp) memory.addStamps({ [stamp.index]: stamp.crc }, stamp.index);
       this.#pending = { batch, encoded: await this.#encode(batch) };
+      // After a crash, the stamp on disk may be the only proof that the segment is this cluster's.
+      await memory.settled;
     }
     const { batch, encoded } = this.#pending;
     assert(comparePositions(batch.summary.start, this.position) === 0, 'no gap: a segment begins where the last ended');
@@ -225,7 +228,7 @@ export class Shipping {
     const others = own === undefined ? [] : await otherBranchesOf(own, this.#context, this.#agreeing);
     for (const { end } of others) {
       const relation = end && (await relationTo(this.#context, end));
-      this.#isForked ||= (relation === 'foreign' || relation === 'unknown') && this.#context.isResponsible();
+      this.#isForked ||= relation !== undefined && !isSameCluster(relation) && this.#context.isResponsible();
       if (this.#isForked) return 'forked';
     }
     return others.length > 0 ? 'stray' : undefined;
@@ -308,14 +311,14 @@ export class Shipping {
   }
 
   async #encode({ summary, blocks, kind, tail }: Batch): Promise<Encoded> {
-    const { format, writer, host, clock, memory } = this.#context;
+    const { format, writer, host, clock } = this.#context;
     const { start, end, marks } = summary;
     const times = marks.length > 0 ? marks.flatMap((mark) => [mark.fromMs, lastMsOf(mark)]) : [clock.wallMs()];
     const range = { start, end, after: start.revision, to: end.revision, era: tail.mark?.era ?? 0, runMs: this.runMs };
     const [fromMs, mostMs] = [times.reduce((a, b) => Math.min(a, b)), times.reduce((a, b) => Math.max(a, b))];
     const [toMs, rawBytes] = [times.at(-1) ?? 0, blocks.reduce((sum, { length }) => sum + length, 0)];
     const facts = { ...range, kind, writer, authRevision: tail.authRevision, fromMs, mostMs, toMs, rawBytes };
-    const first: Summary = { ...summary, timelineId: this.timeline.id, host, milestones: memory.value.milestones };
+    const first: Summary = { ...summary, timelineId: this.timeline.id, host };
     const content = await encodeObject([Buffer.from(JSON.stringify(first)), ...blocks], format);
     const name = segmentName(this.timeline, facts, content.length);
     this.#stored.set(name, facts.runMs);

@@ -1,7 +1,7 @@
 import { type Disk, type Logger, parentOf } from '@quorate/ports';
 import { readFile, writeDurably } from '@quorate/snapshot/files';
 import type { Lineage } from '../ancestry/rivals.ts';
-import type { LogStamp, Milestones } from '../object/segment.ts';
+import type { Stamps } from '../object/segment.ts';
 import { restoredFromFile } from '../restore/restore-backup.ts';
 
 /** A timeline's last segment may be followed by some that never arrived, or by those of another timeline. */
@@ -19,10 +19,8 @@ export interface MemoryOptions {
 export interface Remembered {
   /** The timeline that its data was last found to belong to. */
   readonly timelineId?: string | undefined;
-  /** Of its cluster's log. */
-  readonly milestones?: Milestones | undefined;
-  /** The entries of the log with which its last segments end. */
-  readonly stamps?: Milestones | undefined;
+  /** The entries of the log with which its cluster's last segments end. */
+  readonly stamps?: Stamps | undefined;
   /** Since when changes have been waiting, by the wall clock, if that is long. */
   readonly unsavedSinceMs?: number | undefined;
   /** Members whose data differs, until the target has a note about them. */
@@ -34,22 +32,17 @@ export class WriterMemory {
   value: Remembered = {};
   /** Resolves when the file has been read, and all changes so far are written. Never rejects. */
   settled: Promise<void>;
-  readonly isDurable: boolean;
-  /** Whether the file was written on another host or in another directory, and no timeline was confirmed since. */
-  hasMoved = false;
+  /** The timeline that this process has found to be its own. The file may be a copy of another cluster's. */
+  confirmedTimelineId: string | undefined;
   readonly #options: MemoryOptions | undefined;
   readonly #write: () => Promise<void>;
 
   /** `owner` names the cluster and the target. A file about others is ignored. */
-  constructor(options: MemoryOptions | undefined, owner: string, logger: Logger, host?: string) {
+  constructor(options: MemoryOptions | undefined, owner: string, logger: Logger) {
     const [disk, path] = [options?.disk, `${options?.path}.state`];
-    this.isDurable = disk !== undefined;
     this.#options = options;
-    // Docker names each new container with 12 random digits.
-    const stableHost = host?.replace(/^[\da-f]{12}:/, ':');
-    let storedHost: string | undefined;
     this.#write = async () => {
-      const content = JSON.stringify({ owner, place: this.hasMoved ? storedHost : stableHost, value: this.value });
+      const content = JSON.stringify({ owner, value: this.value });
       if (disk === undefined) return;
       await writeDurably(disk, parentOf(path), path, Buffer.from(content)).catch((error) =>
         logger.warn('cannot record the state of the backups', { path, error }),
@@ -57,10 +50,8 @@ export class WriterMemory {
     };
     const read = async () => {
       const stored = disk && JSON.parse(Buffer.from(await readFile(disk, path)).toString());
-      if (stored?.owner !== owner) return;
-      this.value = { ...stored.value, ...this.value };
-      storedHost = stored.place;
-      this.hasMoved = storedHost !== undefined && storedHost !== stableHost;
+      // 0.4.0 trusts the milestones in this file, and nothing here keeps them up to date.
+      if (stored?.owner === owner) this.value = { ...stored.value, milestones: undefined, ...this.value };
     };
     this.settled = read().catch(() => {});
   }
@@ -68,16 +59,17 @@ export class WriterMemory {
   /** Call this at the start, before the source advances. The file may have outlived the member's data. */
   startAt(step: number): void {
     this.settled = this.settled.then(() => {
-      const { milestones, stamps } = this.value;
-      if (Object.keys({ ...milestones, ...stamps }).every((index) => Number(index) <= step)) return;
-      this.value = { ...this.value, milestones: reachedBy(step, milestones), stamps: reachedBy(step, stamps) };
+      const { stamps = {} } = this.value;
+      if (Object.keys(stamps).every((index) => Number(index) <= step)) return;
+      this.value = { ...this.value, stamps: reachedBy(step, stamps) };
       return this.#write();
     });
   }
 
-  addStamp({ index, crc }: LogStamp): void {
-    const stamps: Milestones = { ...this.value.stamps, [index]: crc };
-    this.update({ stamps: Object.fromEntries(Object.entries(stamps).slice(-stampsMax)) });
+  /** Adds those up to a step, and keeps the newest ones. */
+  addStamps(added: Stamps, step: number): void {
+    const stamps = Object.entries({ ...this.value.stamps, ...reachedBy(step, added) });
+    this.update({ stamps: Object.fromEntries(stamps.sort(([a], [b]) => Number(a) - Number(b)).slice(-stampsMax)) });
   }
 
   /** What a restore has recorded, for a cluster whose first timeline begins at `nowMs`. */
@@ -90,15 +82,14 @@ export class WriterMemory {
   }
 
   update(change: Remembered): void {
-    const hasArrived = this.hasMoved && change.timelineId !== undefined;
+    this.confirmedTimelineId = change.timelineId ?? this.confirmedTimelineId;
     const value = { ...this.value, ...change };
-    if (hasArrived) this.hasMoved = false;
-    else if (JSON.stringify(value) === JSON.stringify(this.value)) return;
+    if (JSON.stringify(value) === JSON.stringify(this.value)) return;
     this.value = value;
     this.settled = this.settled.then(this.#write);
   }
 }
 
-export function reachedBy(step: number, milestones: Milestones = {}): Milestones {
-  return Object.fromEntries(Object.entries(milestones).filter(([index]) => Number(index) <= step));
+function reachedBy(step: number, stamps: Stamps): Stamps {
+  return Object.fromEntries(Object.entries(stamps).filter(([index]) => Number(index) <= step));
 }

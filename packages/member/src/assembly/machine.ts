@@ -34,7 +34,7 @@ export interface Machine extends Pick<MemberOptions, 'clock' | 'random' | 'disk'
 /** All requests to another member. */
 export interface Peers extends JoinPeers, Pick<RepairOptions, 'fetchDatabase'> {
   /** What its backups remember of the log; nothing if it makes none. */
-  milestones(urls: readonly string[], timeoutMs: number): Promise<MemberBackups['milestones']>;
+  stamps(urls: readonly string[], timeoutMs: number): Promise<MemberBackups['stamps']>;
   /** Whether its backup target has a probe. Rejects if it makes no backups. */
   backupTarget(urls: readonly string[], probe: string, timeoutMs: number): ReturnType<MemberBackups['report']>;
   /** The hash of all its keys at a revision, or of a range of revisions. */

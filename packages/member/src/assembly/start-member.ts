@@ -122,7 +122,7 @@ async function startOpened(start: Start, opened: OpenedMember): Promise<StartedM
       isReachable,
       confirmKeys: (revision) => corruption.confirmKeys(revision),
       targetOf: (urls, probe, timeoutMs) => network.peers.backupTarget(urls, probe, timeoutMs),
-      milestonesOf: (urls, timeoutMs) => network.peers.milestones(urls, timeoutMs),
+      stampsOf: (urls, timeoutMs) => network.peers.stamps(urls, timeoutMs),
     });
   if (backups) await unlessAborted(requireNoOwnBackups({ member, settings, backups, clock, log }), signal);
   const onDefragmenting = (isUnderWay: boolean) => network.onDefragmenting?.(isUnderWay);

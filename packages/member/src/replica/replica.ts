@@ -7,6 +7,7 @@ import type { PeerAddress } from '../boot/join/joiner.ts';
 import type { BootedMember } from '../boot/open-state.ts';
 import type { RecoveryState } from '../boot/recovery-state.ts';
 import type { DatabaseRequest } from '../boot/repair/repair-options.ts';
+import { originOf } from '../boot/settle-origin.ts';
 import type { SlowApplies } from '../state/apply/slow-applies.ts';
 import type { Authorization } from '../state/auth/authorization.ts';
 import type { Caller } from '../state/auth/caller.ts';
@@ -208,6 +209,12 @@ export abstract class Replica {
   /** The fingerprint of the data that the cluster was restored from; undefined if it has none. */
   get origin(): string | undefined {
     return this.booted.log.fingerprint;
+  }
+
+  /** Tells the cluster from one that was founded or restored separately. A forced start has none: it keeps the log. */
+  get originId(): string | undefined {
+    const { kind, id } = originOf(this.#booted);
+    return kind === 'forced' ? undefined : id;
   }
 
   /** Where the other members are looked for, once this one has started. */

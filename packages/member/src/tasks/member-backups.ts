@@ -58,7 +58,7 @@ export interface MemberBackupsOptions extends Pick<MemberOptions, 'clock' | 'ran
   readonly isReachable: (memberId: bigint) => boolean;
   /** Whether a majority has this member's keys at a revision. Rejects if that is not known. */
   readonly confirmKeys: (revision: number) => Promise<boolean>;
-  readonly milestonesOf: (urls: readonly string[], timeoutMs: number) => Promise<BackupWriter['milestones']>;
+  readonly stampsOf: (urls: readonly string[], timeoutMs: number) => Promise<BackupWriter['stamps']>;
   readonly targetOf: (urls: readonly string[], probe: string, timeoutMs: number) => Promise<TargetReport>;
   readonly log: { named(caller: string): Logger };
 }
@@ -86,8 +86,8 @@ export class MemberBackups {
       memberIds: () => member.state.membership.list().map(({ id }) => hex16(id)),
       suspects: () => suspectsOf(member).map(hex16),
       confirm: confirmKeys,
-      othersMilestones() {
-        const asked = others().map(({ peerUrls }) => options.milestonesOf(peerUrls, peerMsMax));
+      othersStamps() {
+        const asked = others().map(({ peerUrls }) => options.stampsOf(peerUrls, peerMsMax));
         return Promise.all(asked.map((answer) => answer.catch(() => undefined)));
       },
     };
@@ -133,8 +133,8 @@ export class MemberBackups {
   }
 
   /** For a leader that has not seen that part of the log itself. */
-  get milestones(): BackupWriter['milestones'] {
-    return this.#writer.milestones;
+  get stamps(): BackupWriter['stamps'] {
+    return this.#writer.stamps;
   }
 
   /** Tells another member whether this one sees its target. */

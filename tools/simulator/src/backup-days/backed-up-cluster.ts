@@ -81,7 +81,7 @@ export class BackedUpCluster {
   /** Starts the members that are down, and elects a leader if there is none. */
   heal(): void {
     const down = this.members.filter(({ process }) => process === undefined);
-    for (const member of down) member.start(this.#random.oneIn(2));
+    for (const member of down) member.start(this.#random.oneIn(2), this.members);
     if (this.leader === undefined) this.elect();
     for (const _ of down) this.#propose({ kind: 'publish' });
   }

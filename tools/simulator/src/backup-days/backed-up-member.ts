@@ -97,6 +97,10 @@ export class BackedUpMember {
     return this.#model.origin;
   }
 
+  get originId(): string {
+    return this.#model.originId;
+  }
+
   requestAt(index: number): Uint8Array | undefined {
     if (index <= this.appliedIndex - logEntries) return undefined;
     const { request, author } = this.#model.at(index);
@@ -106,7 +110,7 @@ export class BackedUpMember {
   async linearizableBarrier(): Promise<void> {}
 
   /** With `isFromSnapshot`, the process does not see the changes that the member has missed. */
-  start(isFromSnapshot: boolean): void {
+  start(isFromSnapshot: boolean, members: readonly BackedUpMember[]): void {
     const world = this.#world;
     const { target, format, schedule, nowMs } = world;
     if (isFromSnapshot) this.catchUp();
@@ -118,6 +122,7 @@ export class BackedUpMember {
       memberId,
       memberIds: () => ['m1', 'm2', 'm3'],
       suspects: () => (this.isOutvoted ? [memberId] : []),
+      othersStamps: async () => members.filter((each) => each !== this).map((each) => each.process?.writer.stamps),
       confirm: async () => {
         if (world.isDegraded) throw new Error('no majority');
         return typeof this.wrongIndex !== 'number';

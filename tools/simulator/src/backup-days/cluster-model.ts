@@ -41,6 +41,8 @@ export class ClusterModel {
   readonly name: string;
   /** What it was restored from. */
   origin: string | undefined;
+  /** Each founding or restore has its own. A clone has that of its original. */
+  originId: string;
   /** The cluster that was there before all disks were lost, unless one was restored since. */
   lost: ClusterModel | undefined;
   /** The first stands for the data that the cluster began with. */
@@ -53,6 +55,7 @@ export class ClusterModel {
   /** With `origin`, the cluster is restored from an entry of another one, and its revision is raised. */
   constructor(name: string, atMs: number, origin?: { model: ClusterModel; index: number; startRevision: number }) {
     this.name = name;
+    this.originId = name;
     this.origin = origin && `${origin.model.name} ${origin.index} ${origin.startRevision}`;
     const { revision, compactRevision } = origin?.model.at(origin.index) ?? { revision: 1, compactRevision: 0 };
     const raised = origin?.startRevision ?? revision;
@@ -67,6 +70,7 @@ export class ClusterModel {
   clone(name: string): ClusterModel {
     const clone = new ClusterModel(name, 0);
     clone.origin = this.origin;
+    clone.originId = this.originId;
     clone.entries.length = 0;
     for (const entry of this.entries) clone.entries.push(entry);
     clone.doubts.push(...this.doubts);

@@ -42,10 +42,7 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
   const lastStep = Math.max(...backups.states.keys());
   await checkPoint(backups, history, lastStep, undefined).catch((error: unknown) => {
     const [latest, ...earlier] = catalogs;
-    // Milestones prove whose an earlier timeline is. They are at the powers of two, which an old log had passed before
-    // its backups began. `timelines` has shown that the log and the last record could not prove it either.
-    const mayBeOfClone = (catalog: Catalog) => history.firstRevision > 1 || isUnprovable(catalog);
-    const mustChoose = earlier.some(mayBeOfClone) && error instanceof BackupError && error.code === 'ambiguous';
+    const mustChoose = earlier.some(isUnprovable) && error instanceof BackupError && error.code === 'ambiguous';
     if (!mustChoose || latest === undefined) throw error;
     // The last window may begin at a later entry, which has no request.
     const step = Math.max(lastStep, windowsOf(latest).at(-1)?.from.step ?? 0);

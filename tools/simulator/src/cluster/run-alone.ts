@@ -27,7 +27,7 @@ export const noNetwork: Omit<Network, 'listen'> = {
     catchUp: refuse,
     replace: refuse,
     hashOf: refuse,
-    milestones: refuse,
+    stamps: refuse,
     backupTarget: refuse,
     fetchDatabase: nobody,
   },

@@ -97,8 +97,8 @@ export class SimulatedPeers implements Peers {
         ),
     );
 
-  readonly milestones: Peers['milestones'] = (urls, timeoutMs) =>
-    this.#call(urls, timeoutMs, false, async (callee) => (servingIn(callee) && callee.backups?.milestones) ?? {});
+  readonly stamps: Peers['stamps'] = (urls, timeoutMs) =>
+    this.#call(urls, timeoutMs, false, async (callee) => (servingIn(callee) && callee.backups?.stamps) ?? {});
 
   readonly backupTarget: Peers['backupTarget'] = (urls, probe, timeoutMs) =>
     this.#call(urls, timeoutMs, false, async (callee) => {

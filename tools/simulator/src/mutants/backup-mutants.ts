@@ -49,7 +49,7 @@ export const backupMutants: readonly Mutant[] = [
     mutant(
       'backup-continues-any-timeline',
       'a second cluster with the same id writes to the timeline of the first',
-      ['ancestry/own-timeline', "if (isInLog === false) return 'foreign';", "if (summary) return 'own';"],
+      ['ancestry/own-timeline', "if (isApplied === false) return 'foreign';", "if (summary) return 'own';"],
       days,
       'a timeline has one cluster',
     ),

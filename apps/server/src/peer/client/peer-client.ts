@@ -79,7 +79,7 @@ export class PeerClient {
   }
 
   /** Gets the checksums that a member remembers of its cluster's log, by index. etcd has none. */
-  async milestones(urls: readonly string[], timeoutMs: number): Promise<Record<string, number>> {
+  async stamps(urls: readonly string[], timeoutMs: number): Promise<Record<string, number>> {
     try {
       const answer = await this.#ask(urls, { path: '/members/milestones', method: 'GET', headers: {} }, timeoutMs);
       return Object.fromEntries(Object.entries(documentIn(answer)).filter(([, crc]) => Number.isInteger(crc)));

@@ -50,7 +50,7 @@ function questions(): Record<keyof PeerClient, Question> {
     members: (urls) => client.members(urls, msMax),
     serverVersion: (urls) => client.serverVersion(urls, msMax),
     gateway: (urls) => client.gateway(urls, msMax),
-    milestones: (urls) => client.milestones(urls, msMax),
+    stamps: (urls) => client.stamps(urls, msMax),
     backupTarget: (urls) => client.backupTarget(urls, 'probe', msMax),
     renewLease: (urls) => client.renewLease(urls, 7n, msMax),
     renewLeases: (urls) => client.renewLeases(urls, [7n], msMax),

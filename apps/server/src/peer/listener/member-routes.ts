@@ -66,7 +66,7 @@ export class MemberRoutes {
     response.writeHead(200).end(this.#requests.version());
   }
 
-  document(name: 'gateway' | 'milestones', response: ServerResponse): void {
+  document(name: 'gateway' | 'stamps', response: ServerResponse): void {
     if (this.#requests[name] === undefined) throw new PeerRequestError(404, '404 page not found');
     response.setHeader('Content-Type', 'application/json');
     response.writeHead(200).end(this.#requests[name]());

@@ -80,7 +80,7 @@ function findRoute(
     case '/members/backup-target':
       return { method: 'GET', route: (_req, res) => member.backupTarget(res, third) };
     case '/members/milestones':
-      return { method: 'GET', route: (_req, res) => member.document('milestones', res) };
+      return { method: 'GET', route: (_req, res) => member.document('stamps', res) };
     case '/members/hashkv':
       return { method: 'GET', route: (req, res) => member.hashKv(req, res) };
     case '/members/hashrange':

@@ -42,7 +42,7 @@ export interface PeerRequests {
   /** Returns a JSON document that says how to reach this member's JSON gateway. Not in etcd. */
   gateway?(): string;
   /** Returns a JSON object with the checksums that this member remembers of the log, by index. Not in etcd. */
-  milestones?(): string;
+  stamps?(): string;
   /** Resolves with what this member says about its backup target and another member's probe in it. Not in etcd. */
   backupTarget?(probe: string): Promise<object>;
   /**

@@ -77,7 +77,7 @@ async function record(name: string, key: unknown): Promise<StoredBackup> {
   for (const query of queries) {
     const disk = new SimulatedDisk();
     const { revision, snapDirectory } = await restoreBackup({ disk, target, key, compression, bumpRevision: 0, ...query });
-    restores.push({ moment: query, revision, content: contentOf(await Database.open({ disk, path: `${snapDirectory}/db` })) });
+    restores.push({ query, revision, content: contentOf(await Database.open({ disk, path: `${snapDirectory}/db` })) });
   }
   return { commit, endMs: Math.trunc(clock.wallMs()), restores };
 }

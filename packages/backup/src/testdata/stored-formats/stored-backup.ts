@@ -12,7 +12,7 @@ export interface StoredBackup {
   /** The wall clock when the recording ended. */
   readonly endMs: number;
   /** What that commit itself restored. */
-  readonly restores: readonly { readonly moment: PointQuery; readonly revision: number; readonly content: string }[];
+  readonly restores: readonly { readonly query: PointQuery; readonly revision: number; readonly content: string }[];
 }
 
 /** The live keys, users, roles and leases of a database, and how far it is compacted. */
