@@ -1,6 +1,7 @@
 // What a target contains, and the notes that commands leave there.
 
 export { verifyOneBranch } from './ancestry/other-branches.ts';
+export { readEnd } from './ancestry/own-timeline.ts';
 export { isSuspect, newestKnown, sizeOf, unsharedWith } from './catalog/catalog.ts';
 export { removeTimeline } from './catalog/expired.ts';
 export { chosenNoteName, isFormat1, shortIdOf, writerOfBase } from './catalog/names.ts';

@@ -1,5 +1,5 @@
 import { BackupError, type Catalog, reachableSpans, readCatalogs } from '@quorate/backup';
-import { isBefore, pointId, shortIdOf, windowsOf } from '@quorate/backup/catalog';
+import { isBefore, pointId, readEnd, shortIdOf, windowsOf } from '@quorate/backup/catalog';
 import { mark } from '@quorate/ports';
 import type { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
 import { type Backups, compressionNow } from '../cluster/backups.ts';
@@ -40,9 +40,14 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
   }
   for (const catalog of catalogs) await checkTakeovers(backups, history, catalog);
   const lastStep = Math.max(...backups.states.keys());
-  await checkPoint(backups, history, lastStep, undefined).catch((error: unknown) => {
+  await checkPoint(backups, history, lastStep, undefined).catch(async (error: unknown) => {
     const [latest, ...earlier] = catalogs;
-    const mustChoose = earlier.some(isUnprovable) && error instanceof BackupError && error.code === 'ambiguous';
+    const reading = { target: backups.target, format: { compression: compressionNow } };
+    const ends = await Promise.all(earlier.map((each) => readEnd(each, reading)));
+    // Just after a snapshot, the log has no entry for a stamp. `timelines` has shown that the last record is gone too.
+    const lacksStamp = ends.some((end) => end && end.segment.to > 1 && !end.summary?.stamp);
+    const mustChoose =
+      (lacksStamp || earlier.some(isUnprovable)) && error instanceof BackupError && error.code === 'ambiguous';
     if (!mustChoose || latest === undefined) throw error;
     // The last window may begin at a later entry, which has no request.
     const step = Math.max(lastStep, windowsOf(latest).at(-1)?.from.step ?? 0);
