@@ -14,6 +14,8 @@ const deleteType = 1;
 /** Memory is allocated for this many bytes at most, unless one event takes more. */
 const eventPartBytes = knob('eventPartBytes', 256 * 1024, 64);
 
+const smallBlockBytes = 16 * 1024;
+
 /** Packs share an event from this many bytes on. A smaller one is copied as quickly as it is referred to. */
 const sharedEventBytes = knob('sharedEventBytes', 1024, 40);
 
@@ -149,11 +151,16 @@ export class EventPack {
     return new Delivery(parts, this.#count - count, this.#byteLength - byteLength, revision, this.#tail);
   }
 
-  /** Returns the bytes that it has allocated. The first block has none to spare, because most packs have one event. */
+  /**
+   * Returns the bytes that it has allocated. The first block has none to spare, because most packs have one event.
+   * Large ones grow slowly, because the collector runs by the bytes that were allocated, used or not.
+   */
   #makeRoom(bytes: number): number {
     if (this.#block.length - this.#used >= bytes) return 0;
     this.#endPart();
-    this.#block = allocate(Math.max(bytes, Math.min(2 * this.#copiedBytes, eventPartBytes.max)));
+    const copied = this.#copiedBytes;
+    const wanted = Math.min(2 * copied, Math.max(smallBlockBytes, copied / 4), eventPartBytes.max);
+    this.#block = allocate(bytes * Math.max(1, Math.floor(wanted / bytes)));
     return this.#block.length;
   }
 
