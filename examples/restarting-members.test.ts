@@ -14,7 +14,7 @@ it('no order is lost during a rolling restart', async () => {
       await member.stop();
       for (let written = 0; written < 10; written++) {
         orders++;
-        // Writing the same order twice is harmless, so the client may retry when an answer is lost.
+        // Writing the same order twice is harmless, so the client may retry when a response is lost.
         await client.kv.put(`orders/${orders}`, 'tea', { idempotent: true });
       }
       await member.start();

@@ -49,8 +49,8 @@ async function ask(id: number, path = ''): Promise<State> {
   for (;;) {
     try {
       const url = `http://127.0.0.1:${clientPorts.get(id)}/${path}`;
-      const answer = await fetch(url, { method: path === '' ? 'GET' : 'POST', signal: AbortSignal.timeout(5_000) });
-      if (answer.ok) return (await answer.json()) as State;
+      const response = await fetch(url, { method: path === '' ? 'GET' : 'POST', signal: AbortSignal.timeout(5_000) });
+      if (response.ok) return (await response.json()) as State;
     } catch {
       // The node is still starting, or there is no leader at the moment.
     }

@@ -26,8 +26,8 @@ async function statusOf(tools: string, file: string): Promise<SnapshotStatus> {
 }
 
 async function call(etcd: MemberProcess, method: string, body: Record<string, unknown>): Promise<void> {
-  const answer = await fetch(`${etcd.endpoint}/v3/${method}`, { method: 'POST', body: JSON.stringify(body) });
-  expect(answer.status).toBe(200);
+  const response = await fetch(`${etcd.endpoint}/v3/${method}`, { method: 'POST', body: JSON.stringify(body) });
+  expect(response.status).toBe(200);
 }
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');

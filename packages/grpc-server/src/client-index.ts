@@ -2,10 +2,10 @@
 
 export { handshake, openHttp2 } from './client/handshake.ts';
 export {
-  type AnswerHandler,
   callHeaders,
   type MessageLimits,
-  NoAnswerError,
+  NoResponseError,
+  type ReplyHandler,
   UpstreamCall,
 } from './client/upstream-call.ts';
 export { type EncodedMessage, messageBytes, type StreamedMessage } from './message/framing.ts';

@@ -3,7 +3,7 @@
 export type { Call, Responder, StreamCall } from './rpc/call.ts';
 export { streaming, unary } from './rpc/define-method.ts';
 export { HealthService } from './rpc/health-service.ts';
-export type { Answer, AnyMethod, MessageDecoder, StreamingMethod, StreamReceiver, UnaryMethod } from './rpc/method.ts';
+export type { AnyMethod, MessageDecoder, Reply, StreamingMethod, StreamReceiver, UnaryMethod } from './rpc/method.ts';
 export type { CallObserver, GrpcServerOptions, SlowCall } from './rpc/server-options.ts';
 export { isRpcError, RpcError } from './status/rpc-error.ts';
 export { StatusCode, statusCodeNames } from './status/status-code.ts';

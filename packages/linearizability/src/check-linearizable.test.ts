@@ -145,7 +145,7 @@ const request: fc.Arbitrary<KeyValueOperation> = fc.oneof(
   },
 );
 
-/** The answers of a correct store that handles one request at a time. */
+/** The responses of a correct store that handles one request at a time. */
 function answered(
   state: KeyValueState,
   asked: KeyValueOperation,

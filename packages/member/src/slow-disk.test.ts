@@ -32,8 +32,8 @@ it('previous and older values are fetched from a slow disk for writes, so that n
     const request = putOf(number);
     return member.member.propose('put', request, PutRequest.encode(request));
   });
-  const answers = await cluster.finish(Promise.all(puts));
-  expect(answers.every(({ prevKv }) => prevKv !== undefined && prevKv.length > value.length)).toBe(true);
+  const responses = await cluster.finish(Promise.all(puts));
+  expect(responses.every(({ prevKv }) => prevKv !== undefined && prevKv.length > value.length)).toBe(true);
   expect(member.disk.slowReads).toBeLessThan(10);
 
   await restart();

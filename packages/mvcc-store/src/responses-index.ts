@@ -3,13 +3,13 @@
 export { leaseGrantCost, putCost, txnCost } from './quota.ts';
 export { sortAsGoDoes } from './range/go-sort.ts';
 export {
-  type AnswerHeader,
-  deleteRangeAnswer,
+  deleteRangeResponse,
   encodePutResponse,
   encodeTxnResponse,
-  largeAnswerInSlices,
+  largeResponseInSlices,
+  type ReplyHeader,
   rangeResponseInSlices,
   rangeResponseParts,
   responseSize,
-  txnAnswer,
+  txnPrintout,
 } from './result/encode-response.ts';

@@ -1,7 +1,7 @@
 import { RequestError, type ServerErrorCode } from '@quorate/protocol';
 
 /** Reasons why the store rejects a request, and what the client is told. */
-const answers = {
+const responses = {
   compacted: 'compacted',
   'future-revision': 'future-revision',
   'key-not-found': 'key-not-found',
@@ -15,13 +15,13 @@ const answers = {
   corrupt: 'store-damaged',
 } as const satisfies Record<string, ServerErrorCode>;
 
-export type StoreErrorCode = keyof typeof answers;
+export type StoreErrorCode = keyof typeof responses;
 
 /** The store rejected a request, which has changed nothing. */
 export class StoreError extends RequestError<StoreErrorCode> {
   override readonly name = 'StoreError';
 
   constructor(code: StoreErrorCode, detail?: string, options?: ErrorOptions) {
-    super(code, answers[code], detail, options);
+    super(code, responses[code], detail, options);
   }
 }

@@ -238,16 +238,16 @@ describe('asynchronous storage writes (thesis, section 10.2)', () => {
 
   it('make a leader step down if its disk stores nothing for an election timeout while others commit', () => {
     const one = leader({ checkQuorum: true });
-    const answers = (index: number) => {
+    const respond = (index: number) => {
       for (const from of [2, 3]) one.raw.step(message(MsgAppResp, from, 1, { term: 1, index }));
     };
     const pass = (electionTimeouts: number, index: number) => {
       for (let at = 0; at < 10 * electionTimeouts; at++) {
         one.raw.tick();
-        answers(index);
+        respond(index);
       }
     };
-    answers(2);
+    respond(2);
     one.raw.propose(bytes('a'));
     const slow = take(one).append;
     // No other member has more entries.

@@ -47,15 +47,15 @@ it('a client that reads nothing is dropped before one that reads and holds a lit
 it('a budget also counts for the one above it', () => {
   const { dropped, account } = accounts();
   const all = new Budget({ what: 'all', bytesMax: 100 });
-  const answers = new Budget({ what: 'answers', bytesMax: 80, parent: all });
+  const responses = new Budget({ what: 'responses', bytesMax: 80, parent: all });
   const requests = new Budget({ what: 'requests', bytesMax: 80, parent: all });
-  answers.holdingOf(account('reader')).add(60);
+  responses.holdingOf(account('reader')).add(60);
   const writer = requests.holdingOf(account('writer'));
   writer.add(30);
   expect(all.bytes).toBe(90);
   writer.add(20);
   expect(dropped).toEqual(['reader: all']);
-  expect([all.bytes, answers.bytes, requests.bytes]).toEqual([50, 0, 50]);
+  expect([all.bytes, responses.bytes, requests.bytes]).toEqual([50, 0, 50]);
 });
 
 it.each([200, 1024, 4096, 65_536])('with %i MiB, the budgets of clients fit into their root', (mebibytes) => {
@@ -77,7 +77,7 @@ it.each([200, 1024, 4096, 65_536])('with %i MiB, the budgets of clients fit into
 
 it("a member's own buffers leave room for the program and for clients", () => {
   const ofClients =
-    /^(clients$|requests|largeRequests|jsonRequests|answers|stalledAnswers|reads|watchers|waitingEvents)/;
+    /^(clients$|requests|largeRequests|jsonRequests|responses|stalledResponses|reads|watchers|waitingEvents)/;
   // These fill only while a disk hangs or another member is far behind, and count as data then.
   const inFaults = /^(appendBytes|proposals|unapplied|unwritten|walBacklog|retainedLogForSnapshot)$/;
   const percent = Object.entries(limits)
@@ -102,16 +102,16 @@ it('a small process allows its clients less', () => {
   const mebibyte = 1024 ** 2;
   const small = new Sharing({ clock, processBytes: 512 * mebibyte });
   const large = new Sharing({ clock, processBytes: 64 * 1024 * mebibyte });
-  expect(small.answers.bytesMax).toBe(256 * mebibyte);
-  expect(large.answers.bytesMax).toBe(3072 * mebibyte);
-  expect(large.answerBytesMax).toBeGreaterThan(2 ** 31);
+  expect(small.responses.bytesMax).toBe(256 * mebibyte);
+  expect(large.responses.bytesMax).toBe(3072 * mebibyte);
+  expect(large.responseBytesMax).toBeGreaterThan(2 ** 31);
 });
 
 it('clients get what the data leaves, and a little in any case', () => {
   const sharing = new Sharing({ clock: new VirtualClock(), processBytes: 1000 });
   const left = (dataBytes: number) => {
     sharing.leaveRoomFor(dataBytes);
-    return [sharing.clients.bytesMax, sharing.answerBytesMax];
+    return [sharing.clients.bytesMax, sharing.responseBytesMax];
   };
   expect([left(100), left(550), left(880), left(100)]).toEqual([
     [650, 450],

@@ -9,4 +9,4 @@ export { Sharing, type SharingOptions } from './sharing.ts';
 export { allAtOnce, type Computation, type Pause, SlicedWork, type Slices } from './sliced-work.ts';
 export type { Task } from './task.ts';
 export { Turns } from './turns.ts';
-export type { Reader, UnreadAnswers } from './unread-answers.ts';
+export type { Reader, UnreadResponses } from './unread-responses.ts';

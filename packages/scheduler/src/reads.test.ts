@@ -29,7 +29,7 @@ it('large reads take turns, but finish one by one before they fill the memory', 
 
 const mebibyte = 1024 ** 2;
 
-/** A member with 500 MiB for answers, of which one may take 450. */
+/** A member with 500 MiB for responses, of which one may take 450. */
 function member() {
   const clock = new VirtualClock();
   const sharing = new Sharing({ clock, processBytes: 1000 * mebibyte });

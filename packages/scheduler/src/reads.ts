@@ -3,7 +3,7 @@ import type { Budget, Holding } from './budget.ts';
 import { Gate, type Place } from './gate.ts';
 import type { Slices } from './sliced-work.ts';
 import type { Turns } from './turns.ts';
-import type { UnreadAnswers } from './unread-answers.ts';
+import type { UnreadResponses } from './unread-responses.ts';
 
 /** Reads that hold less than this take no place. */
 const smallBytesMax = 64 * 1024;
@@ -15,12 +15,12 @@ const smallBytesMax = 64 * 1024;
 const stepBytes = 4 * 1024 ** 2;
 
 /** What all responses of a member share. */
-interface AnswerMemory {
-  readonly answers: Budget;
-  readonly unread: UnreadAnswers;
-  /** The most that one answer may take, in bytes. */
-  readonly answerBytesMax: number;
-  /** Called whenever an answer has grown by a few megabytes. */
+interface ResponseMemory {
+  readonly responses: Budget;
+  readonly unread: UnreadResponses;
+  /** The most that one response may take, in bytes. */
+  readonly responseBytesMax: number;
+  /** Called whenever a response has grown by a few megabytes. */
   readonly onGrowth?: (() => void) | undefined;
 }
 
@@ -32,13 +32,13 @@ export class HeldBytes implements Disposable {
   /** For whom it is read. */
   readonly account: Account;
   readonly #gate: Gate;
-  readonly #memory: AnswerMemory | undefined;
+  readonly #memory: ResponseMemory | undefined;
   #place: Place | undefined;
   #holding: Holding | undefined;
   #uncounted = 0;
   #recountedAtBytes = 0;
 
-  constructor(gate: Gate, account: Account, memory?: AnswerMemory) {
+  constructor(gate: Gate, account: Account, memory?: ResponseMemory) {
     this.#gate = gate;
     this.account = account;
     this.#memory = memory;
@@ -54,16 +54,16 @@ export class HeldBytes implements Disposable {
     return this.#memory === undefined || this.#charge(this.#memory, added);
   }
 
-  #charge(memory: AnswerMemory, bytes: number): boolean {
-    const { answers, unread, answerBytesMax } = memory;
-    this.#holding ??= answers.holdingOf(this.account);
+  #charge(memory: ResponseMemory, bytes: number): boolean {
+    const { responses, unread, responseBytesMax } = memory;
+    this.#holding ??= responses.holdingOf(this.account);
     const total = this.#holding.bytes + bytes;
-    if (total > answerBytesMax) return false;
-    const hasGrown = total > this.#recountedAtBytes + stepBytes || bytes > answers.freeBytes;
+    if (total > responseBytesMax) return false;
+    const hasGrown = total > this.#recountedAtBytes + stepBytes || bytes > responses.freeBytes;
     if (hasGrown) {
       this.#recountedAtBytes = total;
       unread.recount();
-      if (total > stepBytes && bytes > answers.freeBytes) return false;
+      if (total > stepBytes && bytes > responses.freeBytes) return false;
     }
     this.#holding.add(bytes);
     // Only now, or else these bytes would be taken for data.
@@ -86,11 +86,11 @@ export class HeldBytes implements Disposable {
 export class Reads {
   readonly #turns: Turns;
   readonly #gate: Gate;
-  readonly #memory: AnswerMemory | undefined;
+  readonly #memory: ResponseMemory | undefined;
   /** Stands for everybody who does not say for which client they read. */
   readonly #anyone = new Account();
 
-  constructor(turns: Turns, bytesMax: number, memory?: AnswerMemory) {
+  constructor(turns: Turns, bytesMax: number, memory?: ResponseMemory) {
     this.#turns = turns;
     this.#memory = memory;
     this.#gate = new Gate({ sizeMax: bytesMax });

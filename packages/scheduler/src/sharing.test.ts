@@ -17,7 +17,7 @@ it.each([
   const sharing = sharingOf(from);
   sharing.resize(to * mebibyte);
   expect(budgetsOf(sharing)).toEqual(budgetsOf(sharingOf(to)));
-  expect(sharing.answerBytesMax).toBe(sharingOf(to).answerBytesMax);
+  expect(sharing.responseBytesMax).toBe(sharingOf(to).responseBytesMax);
 });
 
 it('a chunk that waits for memory is read when the process gets more', async () => {

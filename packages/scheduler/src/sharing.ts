@@ -5,12 +5,12 @@ import { bytesAllowed, limits, type MemoryLimit } from './limits.ts';
 import { Reads } from './reads.ts';
 import { StreamedReads } from './streamed-reads.ts';
 import { Turns } from './turns.ts';
-import { setSystemTimer, UnreadAnswers } from './unread-answers.ts';
+import { setSystemTimer, UnreadResponses } from './unread-responses.ts';
 
 /** Room for small requests beside what clients hold, as a share of the process's memory. */
 const spareShare = 0.005;
-/** What the answer to a write may take, whatever other clients hold. Enough for a few of the largest values. */
-const smallAnswerBytes = 16 * 1024 ** 2;
+/** What the response to a write may take, whatever other clients hold. Enough for a few of the largest values. */
+const smallResponseBytes = 16 * 1024 ** 2;
 
 export interface SharingOptions {
   /** Without `setTimer`, the system's timers are used. */
@@ -30,16 +30,16 @@ export class Sharing {
   readonly clients: Budget;
   readonly requests: Budget;
   readonly jsonRequests: Budget;
-  readonly answers: Budget;
-  readonly stalledAnswers: Budget;
+  readonly responses: Budget;
+  readonly stalledResponses: Budget;
   readonly watchers: Budget;
-  /** Fills the two budgets of answers with those that are complete. */
-  readonly unread: UnreadAnswers;
+  /** Fills the two budgets of responses with those that are complete. */
+  readonly unread: UnreadResponses;
   readonly reads: Reads;
   readonly streams: StreamedReads;
   /** Set while the data takes almost all of it. The member then refuses to store more. */
   isShortOfMemory = false;
-  /** Called whenever an answer has grown by a few megabytes, and left as much garbage. */
+  /** Called whenever a response has grown by a few megabytes, and left as much garbage. */
   onGrowth: (() => void) | undefined = undefined;
   #processBytes: number;
   readonly #followers: (() => void)[] = [];
@@ -51,11 +51,11 @@ export class Sharing {
     this.clients = this.#budget('memory', limits.clients);
     this.requests = this.#budget('unfinished_messages', limits.requests, this.clients);
     this.jsonRequests = this.#budget('unconverted_messages', limits.jsonRequests, this.clients);
-    this.answers = this.#budget('unread_answers', limits.answers, this.clients);
-    this.stalledAnswers = this.#budget('unread_answers', limits.stalledAnswers, this.answers);
-    this.watchers = this.#budget('watchers', limits.watchers, this.answers);
+    this.responses = this.#budget('unread_answers', limits.responses, this.clients);
+    this.stalledResponses = this.#budget('unread_answers', limits.stalledResponses, this.responses);
+    this.watchers = this.#budget('watchers', limits.watchers, this.responses);
     const setTimer = clock.setTimer?.bind(clock) ?? setSystemTimer;
-    this.unread = new UnreadAnswers(this, setTimer);
+    this.unread = new UnreadResponses(this, setTimer);
     this.streams = new StreamedReads(this, setTimer, this.bytesMax(limits.chunks));
     this.reads = new Reads(this.turns, this.bytesMax(limits.reads), this);
     this.follow(limits.chunks, (bytes) => this.streams.resize(bytes));
@@ -80,17 +80,17 @@ export class Sharing {
     follower();
   }
 
-  /** The most that one answer may take, in bytes. It leaves room for the reads that wait meanwhile. */
-  get answerBytesMax(): number {
-    const bytes = Math.min(this.answers.bytesMax, this.clients.bytesMax);
+  /** The most that one response may take, in bytes. It leaves room for the reads that wait meanwhile. */
+  get responseBytesMax(): number {
+    const bytes = Math.min(this.responses.bytesMax, this.clients.bytesMax);
     return Math.max(bytes / 2, bytes - this.bytesMax(limits.reads));
   }
 
   /** The share of the free memory that the response to a write would take. Above 1, the write is to be refused. */
-  shareOfAnswer(bytes: number): number {
-    if (bytes <= smallAnswerBytes) return bytes / this.answerBytesMax;
+  shareOfResponse(bytes: number): number {
+    if (bytes <= smallResponseBytes) return bytes / this.responseBytesMax;
     this.unread.recount();
-    return bytes / Math.max(smallAnswerBytes, Math.min(this.answerBytesMax, this.answers.freeBytes));
+    return bytes / Math.max(smallResponseBytes, Math.min(this.responseBytesMax, this.responses.freeBytes));
   }
 
   /** Whether watchers may take this many more bytes. They stay for long, so they leave room for requests. */

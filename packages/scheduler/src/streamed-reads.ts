@@ -5,7 +5,7 @@ import type { Slices } from './sliced-work.ts';
 import type { Turns } from './turns.ts';
 
 /**
- * A chunk that its client has not taken after this many milliseconds no longer keeps others waiting. `UnreadAnswers`
+ * A chunk that its client has not taken after this many milliseconds no longer keeps others waiting. `UnreadResponses`
  * counts it on its connection instead.
  */
 const chunkMsMax = 500;

@@ -53,10 +53,10 @@ const clusterFlags = [
 const restoreOptions = { disk, ...cluster, initialAdvertisePeerUrls: 'http://127.0.0.1:27151' };
 
 function hashKvOf({ endpoint }: RealEtcd): unknown {
-  const [answer] = JSON.parse(
+  const [response] = JSON.parse(
     runTool(folder, 'etcdctl', ['--endpoints', endpoint, 'endpoint', 'hashkv', '-w', 'json']),
   ) as { HashKV: { hash: number; compact_revision: number } }[];
-  return [answer?.HashKV.hash, answer?.HashKV.compact_revision];
+  return [response?.HashKV.hash, response?.HashKV.compact_revision];
 }
 
 async function served(dataDirectory: string): Promise<{ everything: unknown[]; hash: unknown }> {

@@ -124,7 +124,7 @@ const calls: readonly (readonly [MethodDescriptor, ...Request[]])[] = [
 ];
 
 /** All answers of a new member, one per line. Its own ids, URLs and sizes are replaced by names. */
-async function answers(program: readonly string[] | undefined): Promise<string[]> {
+async function respond(program: readonly string[] | undefined): Promise<string[]> {
   await using member = await MemberProcess.single(program ? { kind: 'etcd', program } : {});
   const channel = openChannel(member.endpoint);
   const call = (method: MethodDescriptor, request: object) =>
@@ -146,7 +146,7 @@ async function answers(program: readonly string[] | undefined): Promise<string[]
   for (const [method, ...requests] of calls) {
     for (const each of requests) {
       const request = typeof each === 'function' ? (each as (known: Known) => object)(known) : each;
-      const answer = await call(method, request).then(
+      const reply = await call(method, request).then(
         (response) => {
           const { members, member: added } = response as { members?: { name: string }[]; member?: { id: bigint } };
           // Members are sorted by their ids, which are random.
@@ -157,7 +157,7 @@ async function answers(program: readonly string[] | undefined): Promise<string[]
         ({ code, details }: ServiceError) => `${code} ${details}`,
       );
       const asked = plain(method.request, method.request.create(request));
-      lines.push(named(`${method.path} ${JSON.stringify(asked)}: ${JSON.stringify(answer)}`));
+      lines.push(named(`${method.path} ${JSON.stringify(asked)}: ${JSON.stringify(reply)}`));
     }
   }
   channel.close();
@@ -169,7 +169,7 @@ const remark = 'missing' in etcd ? ` (not tried: ${etcd.missing})` : '';
 
 it(`a member answers single calls, the mistaken ones above all, as etcd 3.7 does${remark}`, async () => {
   if ('missing' in etcd) return;
-  const [theirs, ours] = await Promise.all([answers([etcd.path]), answers(undefined)]);
+  const [theirs, ours] = await Promise.all([respond([etcd.path]), respond(undefined)]);
   // etcd stores peer URLs that nobody can dial, which the list after them shows too.
   const at = ours.findIndex((line) => line.includes('MemberUpdate {"ID":"SELF"}'));
   const refusal = expect.stringContaining('3 etcdserver: given member URLs are invalid');

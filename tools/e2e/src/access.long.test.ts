@@ -10,7 +10,7 @@ import { MemberProcess } from './process/member-process.ts';
 const program = process.env.QUORATE_E2E_ETCD;
 const steps = Number(process.env.QUORATE_E2E_STEPS ?? 600);
 
-/** Methods whose answers changed after etcd 3.5. Ours match the later releases. */
+/** Methods whose responses changed after etcd 3.5. Ours match the later releases. */
 const changedSince35 = /AuthStatus|RoleGet|LeaseGrant|LeaseRevoke|LeaseTimeToLive|MemberList|Alarm|HashKV|Txn/;
 
 it('many users get the same responses as from etcd, and the stored data is the same', async () => {

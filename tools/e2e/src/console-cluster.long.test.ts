@@ -68,18 +68,18 @@ describe.runIf(hasBrowser)('the console of a cluster that changes or fails', () 
   it('says who can be stopped as doctor does, and nothing from an old view', async () => {
     await using window = await openConsole(endpoint, 'cluster');
     const { page } = window;
-    const answers = () => page.locator('[data-label="Can stop"]').allTextContents();
+    const responses = () => page.locator('[data-label="Can stop"]').allTextContents();
     const patience = { timeout: 30_000 };
-    await expect.poll(answers, patience).toEqual(['Yes', 'Yes', 'Yes']);
+    await expect.poll(responses, patience).toEqual(['Yes', 'Yes', 'Yes']);
     const third = cluster.members[2] as MemberProcess;
     await third.stop('SIGTERM');
-    await expect.poll(answers, patience).toEqual(['No', 'No', 'Yes']);
+    await expect.poll(responses, patience).toEqual(['No', 'No', 'Yes']);
     await page.getByRole('region', { name: 'Status' }).getByText('No responding member can be stopped now.').waitFor();
     const asked = ['doctor', '--can-stop=m1', `--endpoints=${endpoint}`];
     await expect(promisify(execFile)(inRepository('bin/quoratectl'), asked)).rejects.toMatchObject({ code: 1 });
     third.restart();
     await third.ready();
-    await expect.poll(answers, patience).toEqual(['Yes', 'Yes', 'Yes']);
+    await expect.poll(responses, patience).toEqual(['Yes', 'Yes', 'Yes']);
 
     // The page returns from a minute elsewhere, and its first refresh gets no response.
     await page.getByRole('link', { name: 'Leases' }).click();

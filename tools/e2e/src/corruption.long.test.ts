@@ -37,7 +37,7 @@ const mixed = [
   ['quorate', 'etcd', 'quorate'],
 ] as const;
 
-async function answerOf(url: string): Promise<{ readonly status: number; readonly text: string }> {
+async function responseOf(url: string): Promise<{ readonly status: number; readonly text: string }> {
   const response = await fetch(url);
   return { status: response.status, text: await response.text() };
 }
@@ -72,11 +72,11 @@ describe('a member whose data differs', () => {
       const refused = await new Etcdctl('3.5', [endpoint]).run(['put', 'k', 'refused']);
       expect(refused.status).toBe(1);
       expect(refused.stderr).toContain('etcdserver: corrupt cluster');
-      expect(await answerOf(`${endpoint}/health`)).toEqual({
+      expect(await responseOf(`${endpoint}/health`)).toEqual({
         status: 503,
         text: '{"health":"false","reason":"ALARM CORRUPT"}\n',
       });
-      const ready = await answerOf(`${endpoint}/readyz/data_corruption`);
+      const ready = await responseOf(`${endpoint}/readyz/data_corruption`);
       expect(ready.status).toBe(503);
       expect(ready.text).toContain('alarm activated: CORRUPT');
     }
@@ -88,7 +88,7 @@ describe('a member whose data differs', () => {
     expect(odd.log.tail()).toMatch(/found data inconsistency with peers/);
     await sound.output(['alarm', 'disarm']);
     await sound.output(['put', 'k', 'taken']);
-    expect(await answerOf(`${leader.endpoint}/health`)).toMatchObject({ status: 200 });
+    expect(await responseOf(`${leader.endpoint}/health`)).toMatchObject({ status: 200 });
   });
 
   it('is found by the initial check in the background if it starts before the others', async () => {

@@ -243,8 +243,8 @@ describe('a member that crashes at a failpoint', () => {
       let lease = '';
       // The missing heartbeats may have caused an election, during which a request can be lost.
       const granted = async () => {
-        const answer = await follower.post('/v3/lease/grant', { TTL: '600' });
-        if (answer?.ok) lease = JSON.parse(answer.text).ID as string;
+        const response = await follower.post('/v3/lease/grant', { TTL: '600' });
+        if (response?.ok) lease = JSON.parse(response.text).ID as string;
         return lease;
       };
       await expect.poll(granted, { timeout: 60_000 }).toMatch(/^[1-9]/);

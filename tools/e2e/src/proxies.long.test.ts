@@ -37,10 +37,10 @@ it('the gateway skips a member that is down, and returns to it', async () => {
     '--retry-delay=100ms',
   ]);
   const status = async () => {
-    const answers = (await through(gateway).json(['endpoint', 'status'])) as {
+    const responses = (await through(gateway).json(['endpoint', 'status'])) as {
       Status: { header: { member_id: number } };
     }[];
-    return answers[0]?.Status.header.member_id;
+    return responses[0]?.Status.header.member_id;
   };
   /** etcdctl may open several connections for one request, so requests do not simply alternate between the members. */
   const reachesBoth = async () => {

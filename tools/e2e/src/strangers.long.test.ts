@@ -6,8 +6,8 @@ import { expect, it } from 'vitest';
 import { strangersHeaders } from './bad-input/conversations.ts';
 import { MemberProcess } from './process/member-process.ts';
 
-/** How many of the stranger's answers the member must withstand. */
-const answersMin = 3;
+/** How many of the stranger's responses the member must withstand. */
+const responsesMin = 3;
 
 it('a member without a leader ignores an unknown sender on the peer port that claims it was removed', async () => {
   // With a leader, it would not even answer the stranger.
@@ -27,7 +27,7 @@ it('a member without a leader ignores an unknown sender on the peer port that cl
     const headers = { ...strangersHeaders(clusterId, memberId), 'X-PeerURLs': `http://127.0.0.1:${port}` };
     const message = { type: MessageType.MsgHeartbeat, from: 0xabcdefn, to: memberId, term: 1 };
     const body = RaftMessage.encode(RaftMessage.create(message));
-    while (calls.length < answersMin) {
+    while (calls.length < responsesMin) {
       const taken = await fetch(`${member.peerUrl}/raft`, { method: 'POST', headers, body });
       expect(taken.status).toBe(204);
       await sleep(50);
@@ -44,11 +44,11 @@ it('a member without a leader ignores an unknown sender on the peer port that cl
 /** Asks a member at its peer port, as clients are not served before there is a leader. */
 async function identityOf(member: MemberProcess): Promise<{ clusterId: bigint; memberId: bigint }> {
   for (;;) {
-    const answer = await fetch(`${member.peerUrl}/members`).catch(() => undefined);
-    const text = (await answer?.text()) ?? '';
-    const id = answer?.ok ? new RegExp(`"id":(\\d+),"peerURLs":\\["${member.peerUrl}"`).exec(text)?.[1] : undefined;
+    const response = await fetch(`${member.peerUrl}/members`).catch(() => undefined);
+    const text = (await response?.text()) ?? '';
+    const id = response?.ok ? new RegExp(`"id":(\\d+),"peerURLs":\\["${member.peerUrl}"`).exec(text)?.[1] : undefined;
     if (id !== undefined) {
-      return { clusterId: BigInt(`0x${answer?.headers.get('x-etcd-cluster-id')}`), memberId: BigInt(id) };
+      return { clusterId: BigInt(`0x${response?.headers.get('x-etcd-cluster-id')}`), memberId: BigInt(id) };
     }
     await sleep(100);
   }

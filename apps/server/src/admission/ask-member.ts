@@ -3,7 +3,7 @@ import { decodeMembers } from '@quorate/snapshot/cluster';
 import { PeerClient } from '../peer/client/peer-client.ts';
 import { PeerHttp, type PeerHttpOptions } from '../peer/http/peer-request.ts';
 import type { ClientTls } from '../tls/client-tls.ts';
-import type { MemberAnswer } from './member-proof.ts';
+import type { MemberResponse } from './member-proof.ts';
 
 /** Time for a connection, its handshake and the list, in milliseconds. */
 const responseMsMax = 4_000;
@@ -13,7 +13,7 @@ export async function askMember(
   peerUrls: readonly string[],
   dialing: Omit<PeerHttpOptions, 'tls'>,
   dialer: ClientTls | undefined,
-): Promise<MemberAnswer> {
+): Promise<MemberResponse> {
   let certificate: PeerCertificate | undefined;
   const options = dialer?.peerOptions();
   // Called only if the certificate comes from a trusted authority.

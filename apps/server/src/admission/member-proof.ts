@@ -10,7 +10,7 @@ import { PeerRequestError } from '../peer/listener/peer-requests.ts';
 type NamedMember = Pick<ClusterMember, 'name' | 'peerUrls'>;
 
 /** What has come from a member's peer URL. */
-export interface MemberAnswer {
+export interface MemberResponse {
   readonly certificate: PeerCertificate | undefined;
   readonly members: readonly NamedMember[];
 }
@@ -24,7 +24,7 @@ export interface MemberProofOptions {
   mayBeOfClient(certificate: X509Certificate): boolean;
   /** The common name that this member shows to its peers. */
   ownName(): string | undefined;
-  ask(peerUrls: readonly string[]): Promise<MemberAnswer>;
+  ask(peerUrls: readonly string[]): Promise<MemberResponse>;
 }
 
 /** Not 403, which a peer takes for its removal. */
@@ -39,7 +39,7 @@ export class MemberProof {
   /** Each connection has an object of its own. */
   readonly #proven = new WeakSet<X509Certificate>();
   /** By peer URLs. A member that lags learns from the lists who has joined since, and one of those may lead. */
-  readonly #answers = new Map<string, MemberAnswer>();
+  readonly #responses = new Map<string, MemberResponse>();
   #askedMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: MemberProofOptions) {
@@ -74,14 +74,14 @@ export class MemberProof {
     const name = commonNameOf(shown);
     if (name && (name === ownName() || this.#members().some((each) => each.name === name))) return true;
     // Its hosts alone prove nothing, because a user's program may run on a member's machine.
-    return [...this.#answers.values()].some(
+    return [...this.#responses.values()].some(
       (each) => each.certificate && holderOf(each.certificate) === holderOf(shown),
     );
   }
 
   #members(): NamedMember[] {
     const { state, named } = this.#options;
-    return [...state.membership.list(), ...named, ...[...this.#answers.values()].flatMap(({ members }) => members)];
+    return [...state.membership.list(), ...named, ...[...this.#responses.values()].flatMap(({ members }) => members)];
   }
 
   /** A peer that is refused tries again, so nothing waits for this. */
@@ -90,10 +90,10 @@ export class MemberProof {
     if (clock.monotonicMs() < this.#askedMs + askMsMin) return;
     this.#askedMs = clock.monotonicMs();
     const wanted = new Map(this.#members().map(({ peerUrls }) => [peerUrls.join(), peerUrls]));
-    for (const urls of this.#answers.keys()) if (!wanted.has(urls)) this.#answers.delete(urls);
+    for (const urls of this.#responses.keys()) if (!wanted.has(urls)) this.#responses.delete(urls);
     for (const [urls, peerUrls] of wanted) {
-      void ask(peerUrls).then(({ certificate = this.#answers.get(urls)?.certificate, members }) =>
-        this.#answers.set(urls, { certificate, members }),
+      void ask(peerUrls).then(({ certificate = this.#responses.get(urls)?.certificate, members }) =>
+        this.#responses.set(urls, { certificate, members }),
       );
     }
   }

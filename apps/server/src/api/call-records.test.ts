@@ -20,8 +20,8 @@ async function auditOf(
       await using member = await startMember({ inMemory: true, flags: { 'audit-log': path, 'bcrypt-cost': '4' } });
       await requests(async (path, body, headers = {}) => {
         const url = `${member.clientUrl}/v3/${path}`;
-        const answer = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });
-        return (await answer.json()) as { token: string };
+        const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });
+        return (await response.json()) as { token: string };
       }, path);
     }
     const lines = readFileSync(path, 'utf8').trim().split('\n');

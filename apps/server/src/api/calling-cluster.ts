@@ -19,10 +19,10 @@ export function callingCluster(backend: EtcdBackend, call: Call, keysRevision = 
     get: async (key) => (await range(RangeRequest.create({ key }))).kvs[0],
     hasLease: async (id) => (await backend.lease.timeToLive({ id, keys: false }, call)).grantedTtl > 0,
     async txn(request) {
-      const answer = await answerOf((responder) => {
+      const response = await responseOf((responder) => {
         void backend.kv.txn(request, TxnRequest.encode(request), call, responder);
       });
-      return TxnResponse.decode(answer);
+      return TxnResponse.decode(response);
     },
   };
 }
@@ -38,7 +38,7 @@ async function readRange(backend: EtcdBackend, call: Call, request: RangeRequest
   return RangeResponse.decode(joined(await backend.kv.range(request, RangeRequest.encode(request), call)));
 }
 
-async function answerOf(ask: (responder: Responder) => void): Promise<Uint8Array> {
+async function responseOf(ask: (responder: Responder) => void): Promise<Uint8Array> {
   const { promise, resolve, reject } = Promise.withResolvers<EncodedMessage>();
   ask({ respond: resolve, fail: reject });
   return joined(await promise);

@@ -1,9 +1,14 @@
-import type { Answer, Call, Responder } from '@quorate/grpc-server';
+import type { Call, Reply, Responder } from '@quorate/grpc-server';
 import { type EncodedMessage, messageBytes, type StreamedMessage } from '@quorate/grpc-server/client';
 import { accountOf } from '@quorate/grpc-server/etcd';
 import type { Member } from '@quorate/member';
 import { encodeRangeResponse, type RangeResult, type StreamedResult, type TxnResult } from '@quorate/mvcc-store';
-import { type AnswerHeader, rangeResponseInSlices, rangeResponseParts, txnAnswer } from '@quorate/mvcc-store/responses';
+import {
+  type ReplyHeader,
+  rangeResponseInSlices,
+  rangeResponseParts,
+  txnPrintout,
+} from '@quorate/mvcc-store/responses';
 import type { Logger } from '@quorate/ports';
 import type { RangeRequest, TxnRequest } from '@quorate/protocol';
 import type { Work } from './pipeline.ts';
@@ -75,10 +80,10 @@ export class KeyRead implements Work<Request, Read> {
     this.#readMs = undefined;
   }
 
-  #encode(result: RangeResult | TxnResult): Answer {
+  #encode(result: RangeResult | TxnResult): Reply {
     const { member } = this.#reader;
     const header = headerOf(member);
-    if (!('kvs' in result)) return txnAnswer(header, result);
+    if (!('kvs' in result)) return txnPrintout(header, result);
     // Little is left to do, and its memory is counted again only when the connection has it.
     if (result.packed) return rangeResponseParts(header, result);
     let bytes = 0;
@@ -114,7 +119,7 @@ export class KeyRead implements Work<Request, Read> {
   }
 }
 
-export function headerOf({ clusterId, id, term }: Member): AnswerHeader {
+export function headerOf({ clusterId, id, term }: Member): ReplyHeader {
   return { clusterId, memberId: id, raftTerm: term };
 }
 

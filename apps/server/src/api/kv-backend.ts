@@ -1,7 +1,12 @@
 import type { Call, KvBackend, Responder } from '@quorate/grpc-server';
 import { accountOf } from '@quorate/grpc-server/etcd';
 import type { AppliedResults, LoggedRequests, Member } from '@quorate/member';
-import { deleteRangeAnswer, encodePutResponse, largeAnswerInSlices, txnAnswer } from '@quorate/mvcc-store/responses';
+import {
+  deleteRangeResponse,
+  encodePutResponse,
+  largeResponseInSlices,
+  txnPrintout,
+} from '@quorate/mvcc-store/responses';
 import type { Clock, Logger } from '@quorate/ports';
 import { services } from '@quorate/protocol';
 import { rowFor, rowOf } from '@quorate/protocol/conventions';
@@ -11,7 +16,7 @@ import { ReadTimes } from './read-times.ts';
 
 const { Range, Put, DeleteRange, Txn, Compact } = services['etcdserverpb.KV'];
 const rows = { range: rowOf(Range), put: rowOf(Put), deleteRange: rowOf(DeleteRange), txn: rowOf(Txn) };
-const encoders = { put: encodePutResponse, deleteRange: deleteRangeAnswer, txn: txnAnswer };
+const encoders = { put: encodePutResponse, deleteRange: deleteRangeResponse, txn: txnPrintout };
 
 /** A member's keys and values: reads from its store, writes through the log. */
 export function createKvBackend(pipeline: Pipeline, clock: Clock, logger: Logger): Required<KvBackend> {
@@ -65,10 +70,10 @@ class KeyWrite<K extends keyof typeof encoders> implements Work<LoggedRequests[K
   }
 
   applied(result: AppliedResults[K]): void {
-    // This runs while log entries are being applied, and an answer that cannot be encoded must not interrupt that.
+    // This runs while log entries are being applied, and a response that cannot be encoded must not interrupt that.
     try {
       const header = headerOf(this.#member);
-      const slices = largeAnswerInSlices(header, result);
+      const slices = largeResponseInSlices(header, result);
       if (slices === undefined) this.#responder.respond(encoders[this.#kind](header, result as never));
       else {
         Promise.resolve(this.#member.state.store.sharing.turns.run(accountOf(this.#call), slices))

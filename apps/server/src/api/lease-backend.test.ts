@@ -32,7 +32,7 @@ it('other calls run while the permissions for the keys of a large lease are chec
   const checkedInTurn: number[] = [];
   const backend = backendWith(() => checked++);
   let isDone = false;
-  const answer = backend.timeToLive(request, call).finally(() => {
+  const response = backend.timeToLive(request, call).finally(() => {
     isDone = true;
   });
   while (!isDone) {
@@ -40,7 +40,7 @@ it('other calls run while the permissions for the keys of a large lease are chec
     await new Promise(setImmediate);
     checkedInTurn.push(checked - before);
   }
-  expect((await answer).keys).toEqual(keys);
+  expect((await response).keys).toEqual(keys);
   expect(checked).toBe(keys.length);
   expect(Math.max(...checkedInTurn)).toBeLessThan(keys.length / 5);
 });

@@ -59,7 +59,7 @@ export function createLeaseBackend(pipeline: Pipeline, activity?: Activity): Lea
       const { revision, lease } = await member.leases.timeToLive(id, keys, () => call.cancelled, seesAll);
       const header = ResponseHeader.create({ revision });
       if (!lease) return LeaseTimeToLiveResponse.create({ header, id, ttl: -1 });
-      // The leader's answer may include keys that this member does not have yet. Under new rules, the pipeline asks
+      // The leader's response may include keys that this member does not have yet. Under new rules, the pipeline asks
       // again.
       if (keys && rules === member.state.auth.revision) await requireReadable(member, caller, lease.keys);
       const { remainingTtl: ttl, grantedTtl, encodedKeys } = lease;

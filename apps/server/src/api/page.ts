@@ -1,11 +1,11 @@
 import { keyAfter } from '@quorate/backup/recover';
 
-/** Keys in an answer: by default and at most. */
+/** Keys in a response: by default and at most. */
 const keysDefault = 1000;
 const keysMax = 10_000;
-/** An answer gets no further key from this length on, in bytes. */
+/** A response gets no further key from this length on, in bytes. */
 const pageBytesMax = 4 * 1024 * 1024;
-/** How long a search for keys goes on, in milliseconds. Callers wait for the answer, and continue from there. */
+/** How long a search for keys goes on, in milliseconds. Callers wait for the response, and continue from there. */
 const searchMsMax = 2000;
 
 /** What was found of a range, and the key at which to go on; empty at the end. */
@@ -15,7 +15,7 @@ export interface Page<Item> {
 }
 
 /**
- * Collects items from a list in the order of their keys until an answer is full. `sizeOf` is undefined for those left
+ * Collects items from a list in the order of their keys until a response is full. `sizeOf` is undefined for those left
  * out.
  */
 export async function collectPage<Item extends { readonly key: Uint8Array }>(

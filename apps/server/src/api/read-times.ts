@@ -37,7 +37,7 @@ export class ReadTimes {
     return tookMs > this.#member.slowApplies.limitMs;
   }
 
-  /** `counts` is the number of keys in the answer, in etcd's wording. */
+  /** `counts` is the number of keys in the response, in etcd's wording. */
   reportAnswered(kind: ReadKind, startedMs: number, request: object, bytes: number, counts: string): void {
     const response = `${counts} size:${bytes - this.#identityBytes()}`;
     this.#report(kind, startedMs, request, { response });

@@ -4,7 +4,7 @@ import { consoleAtRoot } from './console-at-root.ts';
 
 const handle = consoleAtRoot(new HttpRouter().handle);
 
-async function answer(method: string, path: string, accept?: string) {
+async function respond(method: string, path: string, accept?: string) {
   const request: HttpRequest = {
     method,
     path,
@@ -21,9 +21,9 @@ async function answer(method: string, path: string, accept?: string) {
 
 it('only browsers at the bare address are sent to the console', async () => {
   const browser = 'text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8';
-  expect(await answer('GET', '/', browser)).toMatchObject({ status: 302, headers: { location: 'console/' } });
-  for (const other of [answer('GET', '/'), answer('GET', '/', '*/*'), answer('POST', '/', browser)]) {
+  expect(await respond('GET', '/', browser)).toMatchObject({ status: 302, headers: { location: 'console/' } });
+  for (const other of [respond('GET', '/'), respond('GET', '/', '*/*'), respond('POST', '/', browser)]) {
     expect(await other).toMatchObject({ status: 404, body: '404 page not found\n' });
   }
-  expect(await answer('GET', '/unknown', browser)).toMatchObject({ status: 404 });
+  expect(await respond('GET', '/unknown', browser)).toMatchObject({ status: 404 });
 });

@@ -1,7 +1,7 @@
 import type { HttpHandler } from '@quorate/grpc-server';
 
 /**
- * Sends browsers that open the server's bare address to the web console. Other clients get the answer of `handle`,
+ * Sends browsers that open the server's bare address to the web console. Other clients get the response of `handle`,
  * which has nothing at this path, like etcd.
  */
 export function consoleAtRoot(handle: HttpHandler): HttpHandler {

@@ -6,7 +6,7 @@ import { visibleArguments } from '../config/visible-arguments.ts';
 import type { HealthCounts } from '../metrics/health-metrics.ts';
 import { memoryUsage } from '../process/process-memory.ts';
 
-/** The answer to `/version`. */
+/** The response to `/version`. */
 export function versionsOf(member: Member): { etcdserver: string; etcdcluster: string; storage: string } {
   const { clusterVersion, storageVersion } = member.state.clusterStore;
   return {

@@ -20,7 +20,7 @@ import { HttpPeerTransport } from '../peer/http-peer-transport.ts';
 import { calculatedUse, MemoryWatch } from '../process/memory-watch.ts';
 import { followMemory } from '../process/process-memory.ts';
 import { databaseRequests } from '../repair/database-request.ts';
-import { answerReplaceRequest } from '../replacement/replace-request.ts';
+import { respondToReplaceRequest } from '../replacement/replace-request.ts';
 import { StartCheck } from '../start-check/start-check.ts';
 import { StartRehearsal } from '../start-check/start-rehearsal.ts';
 import { startSteps } from '../start-check/start-steps.ts';
@@ -176,7 +176,7 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
           gateway: () => ownGateway(config, tls.clientListener),
           ...(backups && { backupTarget: (probe) => backups.report(probe) }),
           stamps: () => JSON.stringify(backups?.stamps ?? {}),
-          replace: (lost, request) => answerReplaceRequest(member, config.autoReplace === true, lost, request),
+          replace: (lost, request) => respondToReplaceRequest(member, config.autoReplace === true, lost, request),
         },
         config.requestBytesMax,
       );

@@ -37,7 +37,7 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
       }
     },
     hashKv: ({ revision }) => hashResponse(member.hashForPeer(revision)),
-    hashRange: (range) => hashResponse(member.agreement.answer(range)),
+    hashRange: (range) => hashResponse(member.agreement.respond(range)),
     renewLease: async ({ id }) => {
       await failpoints?.hit('beforeServeHTTPLeaseRenew');
       // Read before the renewal, as for clients, so that a lease that expired in between does not appear to have been
@@ -55,8 +55,8 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
       const { revision, lease } = await member.leases.timeToLiveHere(request.id, request.keys, asker).catch(tooLate);
       if (!lease) return undefined;
       const { remainingTtl, grantedTtl, keys, authRevision = 0 } = lease;
-      const answer = { header: header(revision), id: request.id, ttl: remainingTtl, grantedTtl, keys: [...keys] };
-      return { leaseTimeToLiveResponse: LeaseTimeToLiveResponse.create(answer), authRevision };
+      const response = { header: header(revision), id: request.id, ttl: remainingTtl, grantedTtl, keys: [...keys] };
+      return { leaseTimeToLiveResponse: LeaseTimeToLiveResponse.create(response), authRevision };
     },
     downgradeEnabled: async () => {
       await member.linearizableBarrier();
@@ -65,7 +65,7 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
   };
 }
 
-/** Throws etcd's answer if the leader did not apply committed entries in time; rethrows any other error. */
+/** Throws etcd's response if the leader did not apply committed entries in time; rethrows any other error. */
 function tooLate(cause: unknown): never {
   if (!(cause instanceof MemberError) || cause.code !== 'timeout-applied-index') throw cause;
   throw new PeerRequestError(requestTimeout, 'waiting for node to catch up its applied index has timed out', { cause });

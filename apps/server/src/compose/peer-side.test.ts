@@ -121,9 +121,9 @@ it('a stranger has one request under way at a time, however many it has sent', a
     },
   });
   const socket = await stranger();
-  let answers = '';
+  let responses = '';
   socket.on('data', (bytes) => {
-    answers += bytes.toString();
+    responses += bytes.toString();
   });
   socket.write('GET /downgrade/enabled HTTP/1.1\r\nHost: b\r\n\r\n'.repeat(300));
   await expect.poll(() => asked).toBe(1);
@@ -131,7 +131,7 @@ it('a stranger has one request under way at a time, however many it has sent', a
   other.write('GET /downgrade/enabled HTTP/1.1\r\nHost: b\r\n\r\n');
   await expect.poll(() => asked).toBe(2);
   resolve(false);
-  await expect.poll(() => answers.match(/HTTP\/1.1 200/g)?.length).toBe(300);
+  await expect.poll(() => responses.match(/HTTP\/1.1 200/g)?.length).toBe(300);
   socket.destroy();
   other.destroy();
 });

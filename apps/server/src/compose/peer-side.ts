@@ -2,7 +2,7 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createNetServer, type Server as NetServer, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { redirectTo } from '@quorate/grpc-server';
-import { answerInOrder, cleanTarget } from '@quorate/grpc-server/http';
+import { cleanTarget, respondInOrder } from '@quorate/grpc-server/http';
 import { destroyOnError, listenTcp, PacedSocket, sniffTls, TlsEntrance } from '@quorate/grpc-server/listening';
 import { type Logger, RepeatedWarning } from '@quorate/ports';
 import { limits, type Sharing } from '@quorate/scheduler';
@@ -35,7 +35,7 @@ export class PeerSide {
   readonly #connections: PeerConnections;
   readonly #sharing: Sharing;
   #startText: string | undefined;
-  #answer: RequestListener = (request, response) => {
+  #respond: RequestListener = (request, response) => {
     this.callers.noteRequest(request);
     response.writeHead(503).end(`${this.#startText ?? 'the member is starting'}\n`);
   };
@@ -58,11 +58,11 @@ export class PeerSide {
     );
     this.#connections = new PeerConnections(() => rejections.add(), undefined, admitAsClient);
     this.#http = createServer({ keepAliveTimeout: 60_000, headersTimeout: headersTimeoutMs, requestTimeout: 0 });
-    answerInOrder(this.#http, (request, response) => {
+    respondInOrder(this.#http, (request, response) => {
       const isPlain = !((request.socket as unknown as PacedSocket).socket instanceof TLSSocket);
       if (isPlain && isRebound(request, ownHosts)) response.writeHead(421).end('call the member by its peer URL\n');
       else if (this.tickets.confirms(request.url ?? '')) response.writeHead(204).end();
-      else this.#answer(request, response);
+      else this.#respond(request, response);
     });
     // Node starts to enforce connection timeouts on this event.
     this.#http.emit('listening');
@@ -95,7 +95,7 @@ export class PeerSide {
 
   /** Starts to answer peers' requests. `requestBytesMax` is the size of the largest client request. */
   serve(transport: HttpPeerTransport, requests: PeerRequests, requestBytesMax: number): void {
-    const answer = peerRequestListener({
+    const respond = peerRequestListener({
       transport,
       requests,
       turns: this.#sharing.turnsOfPeers,
@@ -105,7 +105,7 @@ export class PeerSide {
       directBody,
       memoryOf: ({ socket }) => this.#sharing.requests.holdingOf((socket as unknown as PacedSocket).account),
     });
-    this.#answer = (request, response) => {
+    this.#respond = (request, response) => {
       const paced = request.socket as unknown as PacedSocket;
       const [, path = '/', query = ''] = /^([^?]*)(.*)$/s.exec(request.url ?? '/') ?? [];
       const target = cleanTarget(path, query);
@@ -118,7 +118,7 @@ export class PeerSide {
         this.#connections.recognise(paced.socket);
         paced.expectBody(Number(request.headers['content-length'] ?? 0));
       }
-      answer(request, response);
+      respond(request, response);
     };
   }
 

@@ -30,9 +30,9 @@ export function remoteMembers(http: PeerHttp, turns: Turns): RemoteMembers {
       const asked = LeaseTimeToLiveRequest.create({ id, keys: withKeys });
       const request = LeaseInternalRequest.create({ leaseTimeToLiveRequest: asked });
       const response = await client.leaseTimeToLive(leaderUrls(), request, turns, timeoutMs, asker);
-      const answer = response?.leaseTimeToLiveResponse;
-      if (!answer) return undefined;
-      const { grantedTtl, ttl: remainingTtl, keys } = answer;
+      const reply = response?.leaseTimeToLiveResponse;
+      if (!reply) return undefined;
+      const { grantedTtl, ttl: remainingTtl, keys } = reply;
       return { grantedTtl, remainingTtl, keys, authRevision: response.authRevision ?? 0 };
     },
     promote: async (urls, id, authorization) => {

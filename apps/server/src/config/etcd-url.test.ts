@@ -13,7 +13,7 @@ describe('URLs', () => {
     expect(parseEtcdUrl('unix:///run/etcd.sock')).toMatchObject({ scheme: 'unix', host: '/run/etcd.sock', port: 0 });
   });
 
-  // The answers of etcd 3.5.
+  // The responses of etcd 3.5.
   it.each([
     ['127.0.0.1:2379', 'parse "127.0.0.1:2379": first path segment in URL cannot contain colon'],
     ['ftp://1.2.3.4:1', 'URL scheme must be http, https, unix, or unixs: ftp://1.2.3.4:1'],

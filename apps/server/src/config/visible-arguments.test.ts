@@ -15,9 +15,9 @@ it('clients do not see them either', async () => {
   try {
     await using member = await startMember({ inMemory: true, flags: { 'enable-pprof': 'true' } });
     for (const path of ['/debug/vars', '/debug/pprof/cmdline']) {
-      const answer = await (await fetch(`${member.clientUrl}${path}`)).text();
-      expect(answer).toContain('-discovery-password');
-      expect(answer).not.toContain('secret');
+      const response = await (await fetch(`${member.clientUrl}${path}`)).text();
+      expect(response).toContain('-discovery-password');
+      expect(response).not.toContain('secret');
     }
   } finally {
     process.argv = given;

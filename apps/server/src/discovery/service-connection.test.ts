@@ -103,7 +103,7 @@ it('says why no endpoint can be reached, and when one does not answer', async ()
 
 it('waits for a change even if the watch is lost, and gives up if it is rejected', async () => {
   const revisions: number[] = [];
-  const answers: ((call: StreamCall) => void)[] = [
+  const responses: ((call: StreamCall) => void)[] = [
     (call) => call.fail(etcdError('no-leader')),
     (call) => call.write(WatchResponse.encode(WatchResponse.create({ created: true }))),
     (call) => {
@@ -117,7 +117,7 @@ it('waits for a change even if the watch is lost, and gives up if it is rejected
       message({ requestUnion }) {
         if (requestUnion?.case === 'createRequest') revisions.push(requestUnion.value.startRevision);
         watching = call;
-        answers.shift()?.(call);
+        responses.shift()?.(call);
       },
       halfClose() {},
     })),

@@ -32,7 +32,7 @@ export class ServiceConnection implements Disposable {
     this.#upstream = connectService(service, this.#tls);
   }
 
-  /** Sends a request and resolves with the answer. Throws a {@link ServiceError}. */
+  /** Sends a request and resolves with the response. Throws a {@link ServiceError}. */
   ask<Request, Response>(method: MethodDescriptor<Request, Response>, request: Partial<Request>): Promise<Response> {
     return this.#withToken((headers) => this.#ask(method, request, headers));
   }

@@ -59,9 +59,9 @@ describe('the failpoint server', () => {
     ['PUT', 'failpoints', 'nonsense=panic', 400],
     ['POST', 'beforeCommit', 'panic', 405],
   ])('refuses %s /%s with what it has to say', async (method, path, body, status) => {
-    const answer = await ask(method, path, body);
-    expect(answer.status).toBe(status);
-    expect(answer.text).not.toBe('');
+    const response = await ask(method, path, body);
+    expect(response.status).toBe(status);
+    expect(response.text).not.toBe('');
     expect(failpoints.termsOf('beforeCommit')).toBeUndefined();
   });
 

@@ -23,7 +23,7 @@ export class FailpointServer {
     if (port === '' || Number(port) > 65_535) {
       throw new Error(`GOFAIL_HTTP is ${JSON.stringify(address)}: it has to be host:port, like 127.0.0.1:22381`);
     }
-    const server = createServer((request, response) => void answer(failpoints, request, response));
+    const server = createServer((request, response) => void respond(failpoints, request, response));
     // The server should not keep a process alive that has nothing else to do.
     server.unref();
     await new Promise<void>((resolve, reject) => {
@@ -46,7 +46,7 @@ export class FailpointServer {
   }
 }
 
-async function answer(failpoints: FailpointSet, request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function respond(failpoints: FailpointSet, request: IncomingMessage, response: ServerResponse): Promise<void> {
   try {
     const path = new URL(request.url ?? '/', 'http://failpoints').pathname.slice(1);
     const [status, text] = await route(failpoints, request, decodeURIComponent(path));

@@ -24,12 +24,12 @@ async function read(path: string, request: Uint8Array, ...revisions: number[]) {
   };
   const view = new ClusterView();
   view.learn(RangeResponse.encode(RangeResponse.create({ header: header(7) })));
-  const answer = await new CallForwarder(upstream as Upstream, view, {} as never, new Map()).ordered(
+  const response = await new CallForwarder(upstream as Upstream, view, {} as never, new Map()).ordered(
     path,
     request,
     thisProcess,
   );
-  return { asked, revision: RangeResponse.decode(answer).header?.revision };
+  return { asked, revision: RangeResponse.decode(response).header?.revision };
 }
 
 it('a read is repeated until a member is as recent as earlier answers', async () => {

@@ -20,7 +20,7 @@ const { Range, Txn } = services['etcdserverpb.KV'];
 const { Snapshot } = services['etcdserverpb.Maintenance'];
 
 /** Answers up to this size are translated in one go, which takes a millisecond at most. */
-const longAnswerBytes = knob('translatedAtOnceBytes', 64 * 1024, 50);
+const longResponseBytes = knob('translatedAtOnceBytes', 64 * 1024, 50);
 
 /** Leaves requests encoded. */
 const asBytes: MessageDecoder<Uint8Array> = { decode: (bytes) => bytes };
@@ -53,24 +53,24 @@ export class CallForwarder {
     return this.unaryMethod(descriptor, (raw, call) => this.unary(path, raw, callerOf(call)));
   }
 
-  /** A unary method whose answer may also come from another source, such as the cache. */
+  /** A unary method whose response may also come from another source, such as the cache. */
   unaryMethod(
     { path }: { readonly path: string },
-    answer: (raw: Uint8Array, call: Call) => Promise<Uint8Array>,
+    respond: (raw: Uint8Array, call: Call) => Promise<Uint8Array>,
   ): AnyMethod {
-    return { kind: 'unary', path, request: asBytes, handle: (_request, raw, call) => answer(raw, call) };
+    return { kind: 'unary', path, request: asBytes, handle: (_request, raw, call) => respond(raw, call) };
   }
 
   /** Forwards a client's request to a member, on behalf of the client. */
   async unary(path: string, raw: Uint8Array, caller: ForwardedCaller): Promise<Uint8Array> {
     const translation = this.#translations?.get(path);
     const request = translation === undefined ? raw : translation.enter(raw);
-    const answer = await this.#upstream.unary({ path }, request, caller);
-    this.#view.learn(answer);
-    if (translation === undefined) return answer;
+    const response = await this.#upstream.unary({ path }, request, caller);
+    this.#view.learn(response);
+    if (translation === undefined) return response;
     const { leave, leaveInSlices } = translation;
-    const isLong = answer.length > longAnswerBytes.max;
-    return isLong && leaveInSlices ? this.#turns.pace().run(leaveInSlices(answer)) : leave(answer);
+    const isLong = response.length > longResponseBytes.max;
+    return isLong && leaveInSlices ? this.#turns.pace().run(leaveInSlices(response)) : leave(response);
   }
 
   /**
@@ -89,7 +89,7 @@ export class CallForwarder {
     return readInOrder(
       this.#view.revision(),
       [...this.#upstream.addresses.map(() => ask), askQuorum],
-      (answer) => headerOf(answer)?.revision ?? 0,
+      (response) => headerOf(response)?.revision ?? 0,
       (message) => new RpcError(StatusCode.OutOfRange, message),
     );
   }

@@ -5,13 +5,13 @@ import { cursor, fieldTag, readLength } from '@quorate/protocol/wire';
 const headerTag = fieldTag(RangeResponse, 'header');
 
 /** Returns the header at the start of every etcd answer; undefined for other messages. */
-export function headerOf(answer: Uint8Array): ResponseHeader | undefined {
-  if (answer[0] !== headerTag) return undefined;
-  const length = readLength(answer, 1, answer.length);
-  return ResponseHeader.decode(answer, cursor.position, cursor.position + length);
+export function headerOf(response: Uint8Array): ResponseHeader | undefined {
+  if (response[0] !== headerTag) return undefined;
+  const length = readLength(response, 1, response.length);
+  return ResponseHeader.decode(response, cursor.position, cursor.position + length);
 }
 
-/** Collects what the headers of answers say about the cluster. The proxy's own answers carry the latest values. */
+/** Collects what the headers of responses say about the cluster. The proxy's own answers carry the latest values. */
 export class ClusterView implements MemberView {
   readonly #leaderLost = new Set<() => void>();
   #header = ResponseHeader.create();
@@ -62,9 +62,9 @@ export class ClusterView implements MemberView {
     this.#revision = revision;
   }
 
-  /** Records the header of an answer. */
-  learn(answer: Uint8Array): void {
-    const header = headerOf(answer);
+  /** Records the header of a response. */
+  learn(response: Uint8Array): void {
+    const header = headerOf(response);
     if (header === undefined) return;
     this.#header = header;
     this.#revision = Math.max(this.#revision, header.revision);

@@ -53,9 +53,9 @@ export class ProxyMethods {
     const { upstream, view, space, sharing } = options;
     this.#options = options;
     this.hub = new SharedWatches(upstream, view, space);
-    this.cache = new RangeCache(this.hub, sharing.bytesMax(limits.proxyAnswers));
+    this.cache = new RangeCache(this.hub, sharing.bytesMax(limits.proxyResponses));
     sharing.follow(limits.proxyEvents, (bytes) => (this.hub.eventMemory.bytesMax = bytes));
-    sharing.follow(limits.proxyAnswers, (bytes) => (this.cache.bytesMax = bytes));
+    sharing.follow(limits.proxyResponses, (bytes) => (this.cache.bytesMax = bytes));
     this.keepAlives = new KeepAlives(upstream);
     this.#forwarder = new CallForwarder(upstream, view, sharing.turns, space && translations(space));
     this.#leaseRules = space && leaseRules(new LeaseSpace(space, upstream));
@@ -95,7 +95,7 @@ export class ProxyMethods {
   #range(): AnyMethod {
     return this.#forwarder.unaryMethod(Range, (raw, call) => {
       if (this.#options.ordersReads) return this.#forwarder.ordered(Range.path, raw, callerOf(call));
-      return this.cache.answer(raw, call, () => this.#ask(Range.path, raw, call));
+      return this.cache.respond(raw, call, () => this.#ask(Range.path, raw, call));
     });
   }
 
@@ -105,9 +105,9 @@ export class ProxyMethods {
         if (path === Txn.path && this.#options.ordersReads && onlyReads(Txn.request.decode(raw))) {
           return this.#forwarder.ordered(path, raw, callerOf(call));
         }
-        const answer = await this.#ask(path, raw, call);
+        const response = await this.#ask(path, raw, call);
         this.cache.written(path, raw);
-        return answer;
+        return response;
       }),
     );
   }
@@ -115,24 +115,24 @@ export class ProxyMethods {
   #ask(path: string, raw: Uint8Array, call: Call): Promise<Uint8Array> {
     const caller = callerOf(call);
     if (this.leasing === undefined) return this.#forwarder.unary(path, raw, caller);
-    return this.leasing.answer(path, raw, caller, credentialsOf(call).length > 0);
+    return this.leasing.respond(path, raw, caller, credentialsOf(call).length > 0);
   }
 
   /** Once authentication is on, the members must know who reads. */
   #authEnable(): AnyMethod {
     return this.#forwarder.unaryMethod(AuthEnable, async (raw, call) => {
-      const answer = await this.#forwarder.unary(AuthEnable.path, raw, callerOf(call));
+      const response = await this.#forwarder.unary(AuthEnable.path, raw, callerOf(call));
       this.cache.clear();
-      return answer;
+      return response;
     });
   }
 
   #authenticate(): AnyMethod {
     const { path, request, response } = Authenticate;
     return this.#forwarder.unaryMethod(Authenticate, async (raw, call) => {
-      const answer = await this.#forwarder.unary(path, raw, callerOf(call));
-      this.hub.logins.add(request.decode(raw), response.decode(answer).token);
-      return answer;
+      const reply = await this.#forwarder.unary(path, raw, callerOf(call));
+      this.hub.logins.add(request.decode(raw), response.decode(reply).token);
+      return reply;
     });
   }
 
@@ -152,10 +152,10 @@ export class ProxyMethods {
     const rule = this.#leaseRules?.get(path);
     const open = keepAliveStreams(async (id, call) => {
       const renew = (sent: bigint) => this.keepAlives.renew(sent, credentialsOf(call));
-      const answer = await (rule?.(request.encode({ id }), callerOf(call), (raw) => renew(request.decode(raw).id)) ??
+      const response = await (rule?.(request.encode({ id }), callerOf(call), (raw) => renew(request.decode(raw).id)) ??
         renew(id));
-      this.#options.view.learn(answer);
-      return answer;
+      this.#options.view.learn(response);
+      return response;
     });
     return streaming(LeaseKeepAlive, open);
   }

@@ -116,8 +116,8 @@ async function isReady({ clientUrl, process }: RunningMember): Promise<boolean> 
   // Until the member itself says that it serves, whatever answers at its address may be another program.
   await Promise.race([once(process, 'message'), once(process, 'exit')]);
   while (process.exitCode === null && process.signalCode === null) {
-    const answer = await fetch(`${clientUrl}/readyz`).catch(() => undefined);
-    if (answer?.ok) return true;
+    const response = await fetch(`${clientUrl}/readyz`).catch(() => undefined);
+    if (response?.ok) return true;
     await sleep(askMs);
   }
   return false;

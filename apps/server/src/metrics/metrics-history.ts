@@ -35,6 +35,6 @@ export class MetricsHistory {
   readonly handle: HttpHandler = () => ({
     status: 200,
     headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(this.#history.answer(this.#clock.monotonicMs())),
+    body: JSON.stringify(this.#history.respond(this.#clock.monotonicMs())),
   });
 }

@@ -86,8 +86,8 @@ describe('the metrics of a member', () => {
   });
 
   it('are measured regularly for the charts of the console', async () => {
-    const answer = await (await fetch(`${member.clientUrl}/metrics/history`)).json();
-    expect(answer).toEqual({
+    const response = await (await fetch(`${member.clientUrl}/metrics/history`)).json();
+    expect(response).toEqual({
       names: ['writes', 'reads', 'logSync', 'commit', 'peer', 'memory', 'database', 'writeLatency', 'readLatency'],
       rows: [],
     });

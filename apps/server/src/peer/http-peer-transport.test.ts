@@ -368,8 +368,8 @@ it('round trips are counted, and a listener has no limits unless they are set', 
     'x-etcd-cluster-id': testClusterId.toString(16),
     'x-server-version': '3.7.1',
   };
-  const answer = await fetch(`${url}/raft`, { method: 'POST', headers, body: new Uint8Array(body) });
-  expect(answer.status).toBe(204);
+  const response = await fetch(`${url}/raft`, { method: 'POST', headers, body: new Uint8Array(body) });
+  expect(response.status).toBe(204);
   server.closeAllConnections();
   server.close();
 });

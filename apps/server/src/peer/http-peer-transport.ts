@@ -122,9 +122,9 @@ export class HttpPeerTransport {
 
   /**
    * Remembers the URLs of a sender that this member does not know, because its own log may be behind the cluster's.
-   * Until the sender is added as a member, it gets its answers as single messages. If there are too many such senders,
-   * the oldest is forgotten. A real member will send again, so nobody can shut out a leader that this member does not
-   * know yet.
+   * Until the sender is added as a member, it gets its responses as single messages. If there are too many such
+   * senders, the oldest is forgotten. A real member will send again, so nobody can shut out a leader that this member
+   * does not know yet.
    */
   addStranger(id: bigint, urls: readonly string[]): void {
     if (this.#stopped || !this.#handler || this.#reachable(id) || id === this.identity.memberId) return;

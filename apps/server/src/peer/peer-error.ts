@@ -4,14 +4,14 @@ export type PeerErrorCode =
   /** The connection could not be established, or it broke. */
   | 'unreachable'
   | 'timeout'
-  /** The answer was too long or malformed. */
+  /** The response was too long or malformed. */
   | 'bad-answer'
   /** The peer belongs to another cluster, or its version is not compatible. */
   | 'incompatible'
   /** The peer says that this member was removed from the cluster. */
   | 'removed';
 
-/** A request to another member failed. `status` is the HTTP status, if there was an answer. */
+/** A request to another member failed. `status` is the HTTP status, if there was a response. */
 export class PeerError extends Error {
   override readonly name = 'PeerError';
   readonly code: PeerErrorCode;

@@ -12,9 +12,9 @@ afterAll(() => member.stop());
 const get = (path: string) => fetch(`${member.clientUrl}/debug/pprof/${path}`);
 
 /** Decodes a profile; returns its functions and the sum of its samples' last values. */
-async function contentOf(answer: Response): Promise<{ types: string[]; functions: Set<string>; total: number }> {
-  expect(answer.status).toBe(200);
-  const profile = Profile.decode(gunzipSync(await answer.arrayBuffer()));
+async function contentOf(response: Response): Promise<{ types: string[]; functions: Set<string>; total: number }> {
+  expect(response.status).toBe(200);
+  const profile = Profile.decode(gunzipSync(await response.arrayBuffer()));
   const { strings } = profile.stringTable;
   return {
     types: profile.sampleType.map(({ type, unit }) => `${strings[Number(type)]}/${strings[Number(unit)]}`),
@@ -55,9 +55,9 @@ it('a heap profile counts memory inside and outside of the heap', async () => {
 
 it('profiles that Node.js does not have are refused with the reason', async () => {
   for (const name of ['trace', 'block', 'mutex', 'threadcreate']) {
-    const answer = await get(name);
-    expect(answer.status).toBe(501);
-    expect((await answer.text()).length).toBeGreaterThan(20);
+    const response = await get(name);
+    expect(response.status).toBe(501);
+    expect((await response.text()).length).toBeGreaterThan(20);
   }
   expect((await get('nothing')).status).toBe(404);
   expect(await (await get('')).text()).toContain('href="heap"');

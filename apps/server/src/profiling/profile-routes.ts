@@ -93,7 +93,7 @@ function attachment(name: string, body: Uint8Array): HttpResponse {
   return { status: 200, headers, body };
 }
 
-/** `go tool pprof` prints the text of answers that have this header. */
+/** `go tool pprof` prints the text of responses that have this header. */
 function failed(status: number, reason: string): HttpResponse {
   return plainText(status, `${reason}\n`, { 'x-go-pprof': '1' });
 }

@@ -12,7 +12,7 @@ import { PeerRequestError } from '../peer/listener/peer-requests.ts';
 export const refusalStatus = { final: 403, notYet: 409 } as const;
 
 /** Answers a member that has lost its data and asks to be replaced. `body` is that member as JSON. */
-export async function answerReplaceRequest(
+export async function respondToReplaceRequest(
   member: Member,
   isAllowed: boolean,
   body: string,

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { Backends } from './backends.ts';
 import { TcpGateway } from './tcp-gateway.ts';
 
-/** Reads until the other side has ended. Unlike a stream's iterator, this leaves the socket open for answers. */
+/** Reads until the other side has ended. Unlike a stream's iterator, this leaves the socket open for responses. */
 async function textOf(socket: Socket): Promise<string> {
   let text = '';
   socket.setEncoding('utf8').on('data', (part) => {

@@ -370,17 +370,17 @@ describe('a member that dials another', () => {
     const files = pairFiles(authority.issue('mallory', ['127.0.0.1']));
     const config = configOf({ ...files, trustedCaFile: write('ca.pem', authority.certificate) });
     await listen(peerListenerTls(config, silentLogger));
-    const answerTo = async (policy: Partial<TransportSecurity>) => {
+    const responseTo = async (policy: Partial<TransportSecurity>) => {
       const dialer = dialerTls({ ...config, peerTls: { ...config.peerTls, ...policy } }, 'peer', silentLogger);
       if (dialer === undefined) throw new Error('no TLS');
       open.push(dialer);
       return (await dial(dialer.peerOptions())).said;
     };
-    expect(await answerTo({})).toBe('hello over http/1.1');
-    expect(await answerTo({ allowedCommonNames: ['mallory'] })).toBe('hello over http/1.1');
-    expect(await answerTo({ allowedCommonNames: ['alice'] })).toContain('CN "mallory" is not allowed');
-    expect(await answerTo({ allowedHostnames: ['127.0.0.1'] })).toBe('hello over http/1.1');
-    expect(await answerTo({ allowedHostnames: ['alice'] })).toContain('none of the allowed host names');
+    expect(await responseTo({})).toBe('hello over http/1.1');
+    expect(await responseTo({ allowedCommonNames: ['mallory'] })).toBe('hello over http/1.1');
+    expect(await responseTo({ allowedCommonNames: ['alice'] })).toContain('CN "mallory" is not allowed');
+    expect(await responseTo({ allowedHostnames: ['127.0.0.1'] })).toBe('hello over http/1.1');
+    expect(await responseTo({ allowedHostnames: ['alice'] })).toContain('none of the allowed host names');
   });
 });
 

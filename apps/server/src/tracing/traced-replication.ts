@@ -33,7 +33,7 @@ export function tracedLog(
 
 /**
  * Wraps a transport so that appends to other members appear as steps of the writes that they contain, from sending to
- * the answer.
+ * the response.
  */
 export function tracedTransport(transport: PeerTransport, steps: WriteSteps, clock: Clock): PeerTransport {
   const unanswered = new Map<bigint, Step[]>();

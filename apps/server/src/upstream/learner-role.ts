@@ -8,7 +8,7 @@ const { Status } = services['etcdserverpb.Maintenance'];
 /**
  * A member that has not answered after this many milliseconds counts as a voter, like one that does not know Status.
  */
-const answerMsMax = 1_000;
+const responseMsMax = 1_000;
 
 const statusBytesMax = 64 * 1024;
 
@@ -19,17 +19,17 @@ export function isLearner(
   clock: TimerClock,
 ): Promise<boolean> {
   return new Promise((resolve) => {
-    const headers = callHeaders(address, Status.path, { headers: [], timeoutMs: answerMsMax });
+    const headers = callHeaders(address, Status.path, { headers: [], timeoutMs: responseMsMax });
     const limits = { sendBytesMax: statusBytesMax, receiveBytesMax: statusBytesMax };
-    const done = (answer: boolean) => {
+    const done = (response: boolean) => {
       timeout.cancel();
-      resolve(answer);
+      resolve(response);
     };
     const call = new UpstreamCall(connection, headers, limits, {
       message: (bytes) => done(Status.response.decode(bytes).isLearner),
       end: () => done(false),
     });
-    const timeout = clock.setTimer(answerMsMax, () => {
+    const timeout = clock.setTimer(responseMsMax, () => {
       call.cancel();
       done(false);
     });

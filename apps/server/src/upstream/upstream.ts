@@ -12,10 +12,10 @@ import {
 import { type Call, isRpcError, RpcError, StatusCode } from '@quorate/grpc-server';
 import type { EncodedMessage } from '@quorate/grpc-server/client';
 import {
-  type AnswerHandler,
   callHeaders,
   type MessageLimits,
-  NoAnswerError,
+  NoResponseError,
+  type ReplyHandler,
   UpstreamCall,
 } from '@quorate/grpc-server/client';
 import type { HeaderField, Http2ClientConnection } from '@quorate/http2';
@@ -124,24 +124,24 @@ export class Upstream {
         const isForVoter = isRefused && !this.#members.areLearners;
         needsVoter ||= isForVoter;
         const isLost =
-          error instanceof NoAnswerError && (!error.mayHaveExecuted || methodRows.get(method.path)?.onlyReads);
+          error instanceof NoResponseError && (!error.mayHaveExecuted || methodRows.get(method.path)?.onlyReads);
         if (!(isForVoter || isLost) || attempt === attemptsMax) throw error;
       }
     }
   }
 
-  /** Sends a message and decodes the answer. */
+  /** Sends a message and decodes the response. */
   async ask<Request, Response>(
     method: MethodDescriptor<Request, Response>,
     request: Partial<Request>,
     caller: ForwardedCaller,
   ): Promise<Response> {
-    const answer = await this.unary(method, method.request.encode(method.request.create(request)), caller);
-    return method.response.decode(answer);
+    const response = await this.unary(method, method.request.encode(method.request.create(request)), caller);
+    return method.response.decode(response);
   }
 
   /** Opens a streaming call. Rejects if no member can be reached. */
-  async stream(path: string, caller: ForwardedCaller, handler: AnswerHandler): Promise<UpstreamCall> {
+  async stream(path: string, caller: ForwardedCaller, handler: ReplyHandler): Promise<UpstreamCall> {
     const needsVoter = !isServedByLearners(path, true);
     return this.#withConnection(caller.signal, needsVoter, (picked) => this.#open(picked, path, caller, handler));
   }
@@ -150,7 +150,7 @@ export class Upstream {
    * Opens it at a member that has all acknowledged writes, if one shows that. The client cannot see to this, since each
    * of its calls reaches another member.
    */
-  async streamAtCurrent(path: string, caller: ForwardedCaller, handler: AnswerHandler): Promise<UpstreamCall> {
+  async streamAtCurrent(path: string, caller: ForwardedCaller, handler: ReplyHandler): Promise<UpstreamCall> {
     for (const [probe, request] of this.#members.members.length > 1 ? confirmations : []) {
       const headers = [...caller.headers, ['hasleader', 'true'] as const];
       const asker = { headers, signal: timeoutSignal(confirmMsMax, this.runtime.clock) };
@@ -173,19 +173,19 @@ export class Upstream {
     const { signal } = caller;
     signal?.throwIfAborted();
     return new Promise((resolve, reject) => {
-      let answer: Uint8Array | undefined;
+      let response: Uint8Array | undefined;
       const abort = () => {
         call.cancel();
         reject(signal?.reason);
       };
       const call = this.#open(picked, path, caller, {
         message: (bytes) => {
-          answer = bytes;
+          response = bytes;
         },
         end: (error) => {
           signal?.removeEventListener('abort', abort);
           if (error !== undefined) reject(error);
-          else if (answer !== undefined) resolve(answer);
+          else if (response !== undefined) resolve(response);
           else reject(new RpcError(StatusCode.Internal, 'the member ended the call without a response'));
         },
       });
@@ -200,7 +200,7 @@ export class Upstream {
     });
   }
 
-  #open({ member, connection }: Picked, path: string, caller: ForwardedCaller, handler: AnswerHandler): UpstreamCall {
+  #open({ member, connection }: Picked, path: string, caller: ForwardedCaller, handler: ReplyHandler): UpstreamCall {
     const { address } = member;
     caller.onAsk?.(address);
     return new UpstreamCall(connection, callHeaders(address, path, caller), this.#limits, {

@@ -12,7 +12,7 @@ const learnerMsMax = 10_000;
 /** A member that has left calls without any response for this long may hang, so further calls go to another. */
 const silenceMsMax = 1_000;
 
-/** What a client remembers of a member's answers, to choose the next one to ask. */
+/** What a client remembers of a member's responses, to choose the next one to ask. */
 export class MemberHealth {
   #failures = 0;
   #suspectUntilMs = 0;

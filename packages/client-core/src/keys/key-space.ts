@@ -39,7 +39,7 @@ export class KeySpace {
     return key.subarray(this.prefix.length);
   }
 
-  /** Changes the key of a pair in an answer. */
+  /** Changes the key of a pair in a response. */
   leave(pair: KeyValue | undefined): void {
     if (pair !== undefined) pair.key = this.leaveKey(pair.key);
   }

@@ -37,8 +37,8 @@ it('a transaction can be sent again, because it stays as it is', () => {
 });
 
 it('answers lose the prefix', () => {
-  const answer = RangeResponse.create({ kvs: [KeyValue.create({ key: bytes('p/a') })] });
-  expect(range.leave(answer).kvs.map(({ key }) => String(key))).toEqual(['a']);
+  const response = RangeResponse.create({ kvs: [KeyValue.create({ key: bytes('p/a') })] });
+  expect(range.leave(response).kvs.map(({ key }) => String(key))).toEqual(['a']);
   expect([space.has(bytes('p/a')), space.has(bytes('p'))]).toEqual([true, false]);
 });
 

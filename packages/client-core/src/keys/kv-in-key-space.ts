@@ -17,7 +17,7 @@ import type { KeySpace } from './key-space.ts';
 export interface Translation<Request, Response> {
   /** Returns the request to send. The given one stays as it is, because callers may send it again. */
   enter(request: Request): Request;
-  /** Changes the answer. */
+  /** Changes the response. */
   leave(response: Response): Response;
 }
 

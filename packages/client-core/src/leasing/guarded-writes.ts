@@ -36,18 +36,18 @@ export class GuardedWrites<Options extends Cancellable> {
   }
 
   async put(value: PutRequest, options: Options): Promise<PutResponse> {
-    const answer = await this.#write({ request: { case: 'requestPut', value } }, options);
-    return answer?.case === 'responsePut' ? answer.value : this.#wrongAnswer(answer);
+    const response = await this.#write({ request: { case: 'requestPut', value } }, options);
+    return response?.case === 'responsePut' ? response.value : this.#wrongResponse(response);
   }
 
   async deleteRange(value: DeleteRangeRequest, options: Options): Promise<DeleteRangeResponse> {
-    const answer = await this.#write({ request: { case: 'requestDeleteRange', value } }, options);
-    return answer?.case === 'responseDeleteRange' ? answer.value : this.#wrongAnswer(answer);
+    const response = await this.#write({ request: { case: 'requestDeleteRange', value } }, options);
+    return response?.case === 'responseDeleteRange' ? response.value : this.#wrongResponse(response);
   }
 
   async txn(value: TxnRequest, options: Options): Promise<TxnResponse> {
-    const answer = await this.#write({ request: { case: 'requestTxn', value } }, options);
-    return answer?.case === 'responseTxn' ? answer.value : this.#wrongAnswer(answer);
+    const response = await this.#write({ request: { case: 'requestTxn', value } }, options);
+    return response?.case === 'responseTxn' ? response.value : this.#wrongResponse(response);
   }
 
   /** To be called for every deletion of an owner's key. */
@@ -102,7 +102,7 @@ export class GuardedWrites<Options extends Cancellable> {
     }
   }
 
-  #wrongAnswer(answer: ResponseOp['response']): never {
-    throw this.#calls.failure('unknown', `the server responded to a write with ${answer?.case ?? 'nothing'}`);
+  #wrongResponse(response: ResponseOp['response']): never {
+    throw this.#calls.failure('unknown', `the server responded to a write with ${response?.case ?? 'nothing'}`);
   }
 }

@@ -28,10 +28,10 @@ function lease(store: FakeStore, id: bigint, calls: Partial<LeasingCalls<Cancell
 }
 
 async function read(keys: LeasedKeys<Cancellable>, key: string): Promise<string | undefined> {
-  const answer = await keys.read(RangeRequest.create({ key: bytes(key) }), nobody);
+  const response = await keys.read(RangeRequest.create({ key: bytes(key) }), nobody);
   return (
-    answer &&
-    RangeResponse.decode(answer)
+    response &&
+    RangeResponse.decode(response)
       .kvs.map(({ value }) => Buffer.from(value).toString())
       .join()
   );

@@ -40,7 +40,7 @@ export interface LeasingCalls<Options extends Cancellable> {
   repeatableTxn(request: TxnRequest, options?: Options): Promise<TxnResponse>;
   /** Gives up the lease, and so all keys, because one of them could not be released. */
   giveUp(): void;
-  /** Creates the error for a write that always found new owners, or whose answer makes no sense. */
+  /** Creates the error for a write that always found new owners, or whose response makes no sense. */
   failure(code: 'conflict' | 'unknown', message: string): Error;
 }
 

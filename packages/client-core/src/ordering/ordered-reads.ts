@@ -1,7 +1,7 @@
 import { type RangeRequest, RequestOp, type TxnRequest } from '@quorate/protocol';
 
 /**
- * Reads until an answer is not older than a revision already seen. A lagging member may answer a serializable read, so
+ * Reads until a response is not older than a revision already seen. A lagging member may answer a serializable read, so
  * the last of the reads should be linearizable.
  *
  * @param fail makes the error for a cluster that has gone back to an older revision
@@ -9,14 +9,14 @@ import { type RangeRequest, RequestOp, type TxnRequest } from '@quorate/protocol
 export async function readInOrder<Answer>(
   seen: number,
   reads: Iterable<() => Promise<Answer>>,
-  revisionOf: (answer: Answer) => number,
+  revisionOf: (response: Answer) => number,
   fail: (message: string) => Error,
 ): Promise<Answer> {
   let revision = 0;
   for (const read of reads) {
-    const answer = await read();
-    revision = revisionOf(answer);
-    if (revision >= seen) return answer;
+    const response = await read();
+    revision = revisionOf(response);
+    if (revision >= seen) return response;
   }
   throw fail(
     `the cluster responded from revision ${revision}, older than revision ${seen} seen before: it may have been restored from a backup`,

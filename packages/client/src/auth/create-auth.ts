@@ -16,7 +16,7 @@ const permissionTypes: Readonly<Record<RolePermission['access'], PermissionType>
 
 /** Manages the cluster's users, roles and permissions. */
 export function createAuth(transport: Transport): Auth {
-  const change = async (answer: Promise<{ readonly header: ResponseHeader | undefined }>) => headerOf(await answer);
+  const change = async (response: Promise<{ readonly header: ResponseHeader | undefined }>) => headerOf(await response);
   return {
     enable: (options) => change(transport.unary(rpcs.AuthEnable, {}, 'write', options)),
     disable: (options) => change(transport.unary(rpcs.AuthDisable, {}, 'write', options)),
@@ -31,7 +31,7 @@ export function createAuth(transport: Transport): Auth {
   };
 }
 
-type Change = (answer: Promise<{ readonly header: ResponseHeader | undefined }>) => Promise<ResponseHeader>;
+type Change = (response: Promise<{ readonly header: ResponseHeader | undefined }>) => Promise<ResponseHeader>;
 
 function createUsers(transport: Transport, change: Change): Auth['users'] {
   return {

@@ -44,10 +44,10 @@ it('the address of a name is looked up again when connecting takes too long', as
   resolveTo('127.0.0.2', '127.0.0.1');
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   await using client = new EtcdClient({ endpoints: `http://etcd.invalid:${port}` });
-  const answer = client.kv.range('k');
+  const reply = client.kv.range('k');
   const [socket] = await accepted;
   vi.advanceTimersByTime(10_000);
-  expect((await answer).revision).toBe(7);
+  expect((await reply).revision).toBe(7);
   socket.destroy();
   silent.close();
 });

@@ -12,7 +12,7 @@ export interface FakeCall<Request> {
 }
 
 /** How a fake server reacts to a request: it answers, rejects it with a gRPC status, or drops the connection. */
-export type FakeAnswer<Response> =
+export type FakeResponse<Response> =
   | { readonly messages: readonly Response[] }
   | { readonly messages?: readonly Response[]; readonly status: number; readonly text: string }
   | 'drop';
@@ -51,12 +51,12 @@ export class FakeServer implements AsyncDisposable {
   /** Sets the handler for an RPC. */
   on<Request, Response>(
     method: MethodDescriptor<Request, Response>,
-    answer: (call: FakeCall<Request>) => FakeAnswer<Response>,
+    respond: (call: FakeCall<Request>) => FakeResponse<Response>,
   ): this {
     this.#handlers.set(method.path, (bytes, headers) => {
       const before = this.calls.get(method.path) ?? 0;
       this.calls.set(method.path, before + 1);
-      const given = answer({ request: method.request.decode(bytes), before, headers });
+      const given = respond({ request: method.request.decode(bytes), before, headers });
       if (given === 'drop') return given;
       const messages = (given.messages ?? []).map((message) => method.response.encode(message));
       return 'status' in given
@@ -80,20 +80,20 @@ export class FakeServer implements AsyncDisposable {
       if (isAnswered || received.length < 5 || received.length < 5 + received.readUInt32BE(1)) return;
       isAnswered = true;
       const handler = this.#handlers.get(String(headers[':path']));
-      const answer = handler?.(received.subarray(5), headers) ?? {
+      const response = handler?.(received.subarray(5), headers) ?? {
         messages: [],
         status: 12,
         text: 'no such rpc',
       };
-      if (answer === 'drop') {
+      if (response === 'drop') {
         stream.session?.destroy();
         return;
       }
       stream.respond({ ':status': 200, 'content-type': 'application/grpc' }, { waitForTrailers: true });
       stream.on('wantTrailers', () =>
-        stream.sendTrailers({ 'grpc-status': String(answer.status), 'grpc-message': answer.text }),
+        stream.sendTrailers({ 'grpc-status': String(response.status), 'grpc-message': response.text }),
       );
-      for (const message of answer.messages) stream.write(framed(message));
+      for (const message of response.messages) stream.write(framed(message));
       stream.end();
     });
   }

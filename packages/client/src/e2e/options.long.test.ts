@@ -12,7 +12,7 @@ import { ServerProcess } from './server-process.ts';
 import { serversUnderTest } from './server-program.ts';
 
 const kv = services['etcdserverpb.KV'];
-const answer = { messages: [RangeResponse.create({ header: ResponseHeader.create({ revision: 7 }) })] };
+const response = { messages: [RangeResponse.create({ header: ResponseHeader.create({ revision: 7 }) })] };
 const unavailable = { status: 14, text: 'transport is closing' };
 
 describe('an option of the client', () => {
@@ -20,7 +20,7 @@ describe('an option of the client', () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorate-client-unix-'));
     {
       await using server = await FakeServer.start(join(folder, 'socket'));
-      server.on(kv.Range, () => answer);
+      server.on(kv.Range, () => response);
       expect(server.endpoint).toMatch(/^unix:\/\/\//);
       await using client = new EtcdClient({ endpoints: server.endpoint });
       expect((await client.kv.range('k')).revision).toBe(7);
@@ -122,7 +122,7 @@ describe('an option of the client', () => {
       const waiting = client.kv.range('k', { connectTimeoutMs: Number.POSITIVE_INFINITY });
       await expect(client.kv.range('k')).rejects.toMatchObject({ code: 'unreachable' });
       await using server = await FakeServer.start(socket);
-      server.on(kv.Range, () => answer);
+      server.on(kv.Range, () => response);
       expect((await waiting).revision).toBe(7);
     }
     rmSync(folder, { recursive: true });

@@ -52,8 +52,8 @@ describe('retries', () => {
     ['the leader changes', { status: 14, text: 'etcdserver: leader changed' }],
     ['the reason is not known', { status: 2, text: 'something new' }],
     ['there is no space', { status: 8, text: 'etcdserver: mvcc: database space exceeded' }],
-  ] as const)('not a write, when %s: it may have been executed', async (_why, answer) => {
-    server.on(kv.Put, () => answer);
+  ] as const)('not a write, when %s: it may have been executed', async (_why, response) => {
+    server.on(kv.Put, () => response);
     await expect(client.kv.put('k', 'v')).rejects.toMatchObject({ mayHaveExecuted: true });
     await expect(client.kv.txn().do(op.put('k', 'v')).commit()).rejects.toBeDefined();
     expect(server.calls.get(kv.Put.path)).toBe(1);
@@ -63,8 +63,8 @@ describe('retries', () => {
     ['no leader', { status: 14, text: 'etcdserver: no leader' }],
     ['too many requests', { status: 2, text: 'etcdserver: too many requests' }],
     ['a dropped proposal', { status: 2, text: 'raft proposal dropped' }],
-  ] as const)('a write that was turned away: %s', async (_why, answer) => {
-    server.on(kv.Put, ({ before }) => (before < 2 ? answer : putDone));
+  ] as const)('a write that was turned away: %s', async (_why, response) => {
+    server.on(kv.Put, ({ before }) => (before < 2 ? response : putDone));
     expect((await client.kv.put('k', 'v')).revision).toBe(7);
     expect(server.calls.get(kv.Put.path)).toBe(3);
   });

@@ -1,6 +1,6 @@
 import {
   type CallStatus,
-  codeOfStatus as codeOfAnswer,
+  codeOfStatus as codeOfResponse,
   type EtcdErrorCode,
   mayHaveExecuted,
 } from '@quorate/client-core';
@@ -34,7 +34,7 @@ const cutTexts = ['Received RST_STREAM', 'Call cancelled'];
 export function codeOfStatus(status: CallStatus): EtcdErrorCode {
   const { code, details } = status;
   if (code === 14 && notSentTexts.some((text) => details.startsWith(text))) return 'unreachable';
-  return cutTexts.some((text) => details.startsWith(text)) ? 'unavailable' : codeOfAnswer(status);
+  return cutTexts.some((text) => details.startsWith(text)) ? 'unavailable' : codeOfResponse(status);
 }
 
 /** The error for a call that ended with a status other than OK. */
@@ -43,11 +43,11 @@ export function errorFromStatus(
   { method, endpoint, readOnly, requestBytes }: CallContext,
 ): EtcdError {
   const code = codeOfStatus(status);
-  const answerRefused = code === 'message-too-large' && !wasRequestTooLarge(status.details, requestBytes);
+  const respondRefused = code === 'message-too-large' && !wasRequestTooLarge(status.details, requestBytes);
   const init = {
     message: `${method} at ${endpoint ?? 'no endpoint'}: ${status.details || 'failed without a reason'}`,
     grpcCode: status.code,
-    mayHaveExecuted: !readOnly && (answerRefused || mayHaveExecuted(code)),
+    mayHaveExecuted: !readOnly && (respondRefused || mayHaveExecuted(code)),
     endpoint,
     method,
   };

@@ -28,14 +28,14 @@ export function deleteResult(response: DeleteRangeResponse, header = headerOf(re
 }
 
 /** The outcome of a transaction whose steps are not known at compile time. */
-export type TxnAnswer = KvResult & { readonly succeeded: boolean; readonly responses: readonly unknown[] };
+export type TxnReply = KvResult & { readonly succeeded: boolean; readonly responses: readonly unknown[] };
 
 /** The outcome of a transaction, with the results of the steps that ran. */
-export function txnAnswer(
+export function txnPrintout(
   { whenTrue, whenFalse }: { readonly whenTrue: readonly Op[]; readonly whenFalse: readonly Op[] },
   response: TxnResponse,
   header = headerOf(response),
-): TxnAnswer {
+): TxnReply {
   const { succeeded, responses } = response;
   const steps = succeeded ? whenTrue : whenFalse;
   return { revision: header.revision, header, succeeded, responses: stepResults(steps, responses, header) };
@@ -56,7 +56,7 @@ function stepResult(step: Op, response: ResponseOp['response'], header: Response
   }
   if (response?.case === 'responsePut' && step.kind === 'put') return putResult(response.value, header);
   if (response?.case === 'responseDeleteRange' && step.kind === 'delete') return deleteResult(response.value, header);
-  if (response?.case === 'responseTxn' && step.kind === 'txn') return txnAnswer(step, response.value, header);
+  if (response?.case === 'responseTxn' && step.kind === 'txn') return txnPrintout(step, response.value, header);
   throw malformed(`${response?.case ?? 'nothing'} as the response to a step of the kind ${step.kind}`);
 }
 

@@ -3,7 +3,7 @@ import type { CallOptions } from '../connection/call-options.ts';
 import { refuseUnknown } from '../known-options.ts';
 import type { KvCalls } from './kv-calls.ts';
 import type { KvResult } from './kv-options.ts';
-import { txnAnswer } from './results.ts';
+import { txnPrintout } from './results.ts';
 import { type Op, type ResultsOf, toRequestOp } from './txn-step.ts';
 
 /** The outcome of a transaction: the results of the steps that ran, in order. */
@@ -69,9 +69,9 @@ function build<Then extends readonly Op[], Else extends readonly Op[]>(
     request,
     commit: async (options = {}) => {
       refuseUnknown('commit', options, 'call');
-      const answer = txnAnswer({ whenTrue, whenFalse }, await calls.txn(request(), options));
+      const response = txnPrintout({ whenTrue, whenFalse }, await calls.txn(request(), options));
       // Each result was checked against the kind of its step, and that determines its type.
-      return answer as TxnResult<Then, Else>;
+      return response as TxnResult<Then, Else>;
     },
   };
 }

@@ -8,10 +8,10 @@ import { timeoutError } from '../errors/local-errors.ts';
 const method = services['etcdserverpb.Lease'].LeaseKeepAlive;
 
 /** The share of a lease's time to live in which a member has to answer, so that there is time to ask another one. */
-const answerFraction = 1 / 3;
+const responseFraction = 1 / 3;
 
 /** Minimum time to wait for a response before trying another member. */
-const answerMsMin = 500;
+const responseMsMin = 500;
 
 /** Leases that are due within this time of each other are renewed together. */
 const tickMsMin = 20;
@@ -117,7 +117,7 @@ export class LeaseKeeper {
     for (const lease of this.#leases.values()) {
       if (nowMs >= lease.lostMs) this.#loseUnrenewed(lease);
       else if (lease.sentMs === undefined && nowMs >= lease.dueMs) due.push(lease);
-      else if (lease.sentMs !== undefined && nowMs >= answerDueMs(lease)) isStuck = true;
+      else if (lease.sentMs !== undefined && nowMs >= responseDueMs(lease)) isStuck = true;
     }
     if (this.#leases.size === 0) {
       this.#rest();
@@ -242,7 +242,7 @@ export class LeaseKeeper {
   }
 
   #nextStepMs(lease: KeptLease): number {
-    if (lease.sentMs !== undefined) return answerDueMs(lease);
+    if (lease.sentMs !== undefined) return responseDueMs(lease);
     // A stream is being opened, and there is nothing to do until it is ready.
     if (this.#opening !== undefined) return lease.lostMs;
     return this.#stream === undefined ? Math.max(lease.dueMs, this.#notBeforeMs) : lease.dueMs;
@@ -259,6 +259,6 @@ export class LeaseKeeper {
   }
 }
 
-function answerDueMs({ sentMs = 0, ttlMs }: KeptLease): number {
-  return sentMs + Math.max(answerMsMin, ttlMs * answerFraction);
+function responseDueMs({ sentMs = 0, ttlMs }: KeptLease): number {
+  return sentMs + Math.max(responseMsMin, ttlMs * responseFraction);
 }

@@ -87,9 +87,9 @@ function leasingKv(inner: KvCalls, leased: LeasedKeys<CallOptions>, clock: Timer
     withinTimeLimit(clock, 'a write of leased keys', options, send);
   return {
     range: async (request, options) => {
-      const answer = options.endpoint === undefined ? await leased.read(request, options) : undefined;
+      const response = options.endpoint === undefined ? await leased.read(request, options) : undefined;
       // The caller gets views into a copy, which it may change.
-      return answer === undefined ? inner.range(request, options) : RangeResponse.decode(new Uint8Array(answer));
+      return response === undefined ? inner.range(request, options) : RangeResponse.decode(new Uint8Array(response));
     },
     rangeStream: (request, options) => inner.rangeStream(request, options),
     put: (request, options) => write(options, (limited) => writes.put(request, limited)),

@@ -35,9 +35,9 @@ export class NamespacedLeases implements Leases {
     lease: LeaseLike,
     options?: CallOptions & { readonly keys?: boolean | undefined },
   ): Promise<TimeToLive> {
-    const answer = await this.#inner.timeToLive(lease, options);
-    const keys = answer.keys.filter((key) => this.#space.has(key)).map((key) => this.#space.leaveKey(key));
-    return { ...answer, keys };
+    const response = await this.#inner.timeToLive(lease, options);
+    const keys = response.keys.filter((key) => this.#space.has(key)).map((key) => this.#space.leaveKey(key));
+    return { ...response, keys };
   }
 
   list(options?: CallOptions): Promise<readonly bigint[]> {

@@ -18,9 +18,9 @@ import type { KvCalls } from '../kv/kv-calls.ts';
  */
 export function orderedKv(inner: KvCalls, clock: TimerClock = hostRuntime.clock): KvCalls {
   let seen = 0;
-  const note = <Answer extends { readonly header: ResponseHeader | undefined }>(answer: Answer): Answer => {
-    seen = Math.max(seen, answer.header?.revision ?? 0);
-    return answer;
+  const note = <Answer extends { readonly header: ResponseHeader | undefined }>(response: Answer): Answer => {
+    seen = Math.max(seen, response.header?.revision ?? 0);
+    return response;
   };
   const read = async <Answer extends { readonly header: ResponseHeader | undefined }>(
     options: CallOptions,

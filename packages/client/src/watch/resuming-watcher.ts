@@ -218,7 +218,7 @@ export class ResumingWatcher extends Emitter implements Watcher {
 
   #requestProgress(): void {
     // The reader may be the one who waits, and the watch resumes only when it reads on.
-    if (this.#state === 'paused') this.#answerProgress(this.#progress.length);
+    if (this.#state === 'paused') this.#respondWithProgress(this.#progress.length);
     if (this.#state !== 'watching' || this.#progress.length === 0) return;
     this.#handle?.requestProgress();
     if (this.#progressTimer === undefined) this.#repeatProgressRequest(progressFailuresMin);
@@ -311,17 +311,17 @@ export class ResumingWatcher extends Emitter implements Watcher {
 
   #onProgress(header: ResponseHeader, answered = this.#progress.length): void {
     this.#advance(header.revision);
-    this.#answerProgress(answered);
+    this.#respondWithProgress(answered);
     // A member that lags reports an older revision.
     this.#deliver({ events: [], revision: this.#reportedRevision, header });
   }
 
-  #answerProgress(count: number): void {
+  #respondWithProgress(count: number): void {
     for (const { resolve } of this.#progress.splice(0, count)) {
-      const answer = () => resolve(Math.min(this.#reportedRevision, this.#readRevision));
+      const respond = () => resolve(Math.min(this.#reportedRevision, this.#readRevision));
       // A reader that keeps up takes its events first.
-      if (this.#readRevision === Infinity) answer();
-      else this.#runtime.clock.setTimer(0, answer);
+      if (this.#readRevision === Infinity) respond();
+      else this.#runtime.clock.setTimer(0, respond);
     }
     if (this.#progress.length === 0) this.#stopProgressRequests();
   }

@@ -21,7 +21,7 @@ it('the last six hours are kept, as rates and latencies', () => {
   const history = new MeasurementHistory();
   const count = 2000;
   for (let i = 0; i <= count; i++) history.add(metrics(i * 30, i * 1000), i * historyIntervalMs);
-  const { names, rows } = history.answer(count * historyIntervalMs);
+  const { names, rows } = history.respond(count * historyIntervalMs);
   expect(names).toEqual([
     'writes',
     'reads',

@@ -7,7 +7,7 @@ export const historyIntervalMs = 15_000;
 const measurementsMax = (6 * 3_600_000) / historyIntervalMs;
 
 /** The measurements as `/metrics/history` answers them. */
-export interface HistoryAnswer {
+export interface HistoryResponse {
   readonly names: readonly string[];
   /** Oldest first. Each row has the measurement's age in seconds, then its values in the order of the names. */
   readonly rows: readonly (readonly (number | null)[])[];
@@ -33,7 +33,7 @@ export class MeasurementHistory {
     for (const [i, name] of chartNames.entries()) this.#values[start + 1 + i] = measurement[name] ?? Number.NaN;
   }
 
-  answer(nowMs: number): HistoryAnswer {
+  respond(nowMs: number): HistoryResponse {
     const rows: (number | null)[][] = [];
     for (let i = Math.max(0, this.#count - measurementsMax); i < this.#count; i++) {
       const start = (i % measurementsMax) * width;

@@ -14,7 +14,7 @@ import type { CommandContext } from '../command-spec.ts';
 import { outputFormat } from '../printing/print.ts';
 import { clientSettings } from './client-settings.ts';
 import { commandFlags } from './command-flags.ts';
-import { noAnswerFrom } from './connection-reasons.ts';
+import { noResponseFrom } from './connection-reasons.ts';
 import { useEnvironment } from './connection-settings.ts';
 import { explainError } from './explain-error.ts';
 import { ShortCalls } from './short-calls.ts';
@@ -107,9 +107,9 @@ export class Cluster implements Disposable {
   }
 
   /** A hint on what to check while no endpoint can be connected. */
-  async noAnswerHint(): Promise<string> {
+  async noResponseHint(): Promise<string> {
     const { transport } = await this.#open();
-    return noAnswerFrom(this.endpoints, await transport.endpoints.whyNotReady(undefined));
+    return noResponseFrom(this.endpoints, await transport.endpoints.whyNotReady(undefined));
   }
 
   /** Fetches a page such as `/metrics` from whichever endpoint responds first. */
@@ -184,8 +184,8 @@ export class Cluster implements Disposable {
     const signal = options.signal ?? this.#context.io.interrupted;
     const all = { ...options, signal };
     const isShort = this.#connection === undefined;
-    const answer = isShort ? await this.#shortCalls.call(method, request, kind, all) : undefined;
-    return answer ?? (await (await this.#open()).transport.unary(method, request, kind, all));
+    const response = isShort ? await this.#shortCalls.call(method, request, kind, all) : undefined;
+    return response ?? (await (await this.#open()).transport.unary(method, request, kind, all));
   }
 }
 

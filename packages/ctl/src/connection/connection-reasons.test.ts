@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { noAnswerFrom } from './connection-reasons.ts';
+import { noResponseFrom } from './connection-reasons.ts';
 
 const none = 'No connection established. Last error: ';
 const end = ' (2026-11-25T14:06:06.135Z). Resolution note: ';
@@ -42,5 +42,5 @@ it.each([
     'No response from a:1: no response in time. Is a member running there, with most of its cluster? See --endpoints, --command-timeout.',
   ],
 ])('%s', (reasons, hint) => {
-  expect(noAnswerFrom(['a:1', 'b:1'], reasons)).toBe(hint);
+  expect(noResponseFrom(['a:1', 'b:1'], reasons)).toBe(hint);
 });

@@ -42,17 +42,17 @@ const causes: readonly Cause[] = [
 const closedAtOnce = /^Failed to connect/;
 
 /**
- * A hint on what to check if there is no answer, with the cause for each endpoint where it is known.
+ * A hint on what to check if there is no response, with the cause for each endpoint where it is known.
  *
  * @param reasons the client's reasons, one line per endpoint, as `endpoint: reason`
  */
-export function noAnswerFrom(endpoints: readonly string[], reasons = ''): string {
+export function noResponseFrom(endpoints: readonly string[], reasons = ''): string {
   const known = connectionReasons(reasons);
   if (known.length > 0) return known.map((reason) => `No response from ${reason}.`).join('\n');
   return `No response from ${endpoints.join(', ')} in time. If a member is running there, the request may need longer (see --command-timeout), or the cluster has no leader (see \`endpoint status\`).`;
 }
 
-/** Whether a hint of {@link noAnswerFrom} says that one side does not accept the other's certificate. */
+/** Whether a hint of {@link noResponseFrom} says that one side does not accept the other's certificate. */
 export function needsOtherCertificates(hint: string): boolean {
   return certificateCauses.some(([, cause]) => hint.includes(cause));
 }

@@ -3,7 +3,7 @@ import { adviceOf } from '@quorate/diagnosis/conditions';
 import { statusCodeNames } from '@quorate/protocol';
 import type { CommandContext } from '../command-spec.ts';
 import { CtlError, exitCode } from '../ctl-error.ts';
-import { noAnswerFrom } from './connection-reasons.ts';
+import { noResponseFrom } from './connection-reasons.ts';
 
 const requestTooLarge =
   'The limit is the --max-request-bytes of the server, 1.5 MiB by default. Store less in a request, or raise it on every member.';
@@ -40,7 +40,7 @@ const administratorNeeded = 'An administrator has to do this: a user with the ro
 const cancelled = 1;
 
 /** Errors without a response. etcd's tools report all of them as an exceeded deadline. */
-const withoutAnswer = new Set<string>(['timeout', 'unreachable']);
+const withoutResponse = new Set<string>(['timeout', 'unreachable']);
 
 const check = 'The change may have been made all the same, or may still be: check before you repeat it.';
 
@@ -57,11 +57,11 @@ export function explainError(error: unknown, { flags }: CommandContext, asked?: 
   if (!isEtcdError(error)) return error;
   if (error.code === 'aborted') return new CtlError(exitCode.interrupted, 'context canceled');
   const isLogin = error.method?.endsWith('/Authenticate') === true;
-  if (withoutAnswer.has(error.code) || isCutAtDeadline(error)) {
+  if (withoutResponse.has(error.code) || isCutAtDeadline(error)) {
     const isDiscovered = flags.has('discovery-srv') && flags.string('discovery-srv') !== '';
     const isGiven = flags.has('endpoints') && !isDiscovered;
     const endpoints = isGiven ? flags.strings('endpoints') : [error.endpoint ?? 'the endpoints of --discovery-srv'];
-    const why = noAnswerFrom(asked ? [asked] : endpoints, reasonsOf(error));
+    const why = noResponseFrom(asked ? [asked] : endpoints, reasonsOf(error));
     const hint = isLogin ? why.replaceAll('--command-timeout', '--dial-timeout') : why;
     return new CtlError(
       exitCode.error,

@@ -1,6 +1,6 @@
 import { type ClientOptions, type Connection, createConnection, isEtcdError } from '@quorate/client/raw';
 import { badArguments, CtlError, exitCode } from '../ctl-error.ts';
-import { noAnswerFrom } from './connection-reasons.ts';
+import { noResponseFrom } from './connection-reasons.ts';
 
 /**
  * Prepares a connection. The first call connects.
@@ -27,7 +27,7 @@ export async function dial({ transport }: Connection, timeoutMs: number, interru
     if (interrupted.aborted) throw new CtlError(exitCode.interrupted, 'context canceled');
     const remainingMs = endMs - performance.now();
     if (remainingMs <= 0) {
-      const hint = noAnswerFrom(endpoints.names, await endpoints.whyNotReady(undefined));
+      const hint = noResponseFrom(endpoints.names, await endpoints.whyNotReady(undefined));
       throw new CtlError(exitCode.badConnection, 'context deadline exceeded', hint);
     }
     await endpoints.waitForChange(undefined, remainingMs, interrupted);

@@ -39,10 +39,10 @@ export async function readAllowed<Read>(
 async function allowedParts(cluster: Reader, name: string, { key, rangeEnd }: KeyRange): Promise<readonly KeyRange[]> {
   if (name === '') return [];
   const { roles } = await cluster.read(auth.UserGet, AuthUserGetRequest.create({ name }));
-  const answers = await Promise.all(
+  const responses = await Promise.all(
     roles.map((role) => cluster.read(auth.RoleGet, AuthRoleGetRequest.create({ role }))),
   );
-  const granted = answers
+  const granted = responses
     .flatMap(({ perm }) => perm)
     .filter(({ permType }) => permType !== PermissionType.Write)
     .map((permission) => ({ key: Uint8Array.from(permission.key), end: Uint8Array.from(permission.rangeEnd) }));

@@ -8,7 +8,7 @@ import { runCtl } from '../run-ctl.ts';
 import { loadTool, type ToolName } from '../tools/load-tool.ts';
 
 /** What the server does with one call after the other. */
-let answers: (Uint8Array | { readonly code: number; readonly text: string } | 'drop')[];
+let responses: (Uint8Array | { readonly code: number; readonly text: string } | 'drop')[];
 let calls: string[];
 /** The time limit that each call has told the server. */
 let limits: unknown[];
@@ -18,16 +18,16 @@ beforeEach(async () => {
   calls = [];
   limits = [];
   server = createServer();
-  server.on('stream', answer);
+  server.on('stream', response);
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
 });
 afterEach(() => server.close());
 
-function answer(stream: ServerHttp2Stream, { ':path': path = '', 'grpc-timeout': limit }: IncomingHttpHeaders): void {
+function response(stream: ServerHttp2Stream, { ':path': path = '', 'grpc-timeout': limit }: IncomingHttpHeaders): void {
   calls.push(path.replace(/.*\//, ''));
   limits.push(limit);
-  const next = answers.shift();
+  const next = responses.shift();
   stream.on('error', () => undefined).resume();
   if (next === undefined || next === 'drop') {
     stream.session?.destroy();
@@ -75,28 +75,28 @@ const greeting = KeyValue.create({ key: Buffer.from('greeting'), value: Buffer.f
 const found = RangeResponse.encode(RangeResponse.create({ kvs: [greeting], count: 1 }));
 
 it('answers a short command with one call', async () => {
-  answers = [found];
+  responses = [found];
   expect(await run('get', 'greeting')).toEqual({ code: 0, text: 'greeting\nhello\n' });
   expect(calls).toEqual(['Range']);
 });
 
 it('reports an error of the server at once', async () => {
-  answers = [{ code: 11, text: 'etcdserver: mvcc: required revision has been compacted' }];
+  responses = [{ code: 11, text: 'etcdserver: mvcc: required revision has been compacted' }];
   const { code, text } = await run('get', 'greeting', '--rev=1');
   expect([code, text]).toEqual([1, 'Error: etcdserver: mvcc: required revision has been compacted\n']);
   expect(calls).toEqual(['Range']);
 });
 
 it('repeats what certainly was not executed', async () => {
-  answers = ['drop', found];
+  responses = ['drop', found];
   expect(await run('get', 'greeting')).toEqual({ code: 0, text: 'greeting\nhello\n' });
-  answers = [{ code: 14, text: 'etcdserver: no leader' }, PutResponse.encode(PutResponse.create())];
+  responses = [{ code: 14, text: 'etcdserver: no leader' }, PutResponse.encode(PutResponse.create())];
   expect(await run('put', 'greeting', 'hello')).toEqual({ code: 0, text: 'OK\n' });
   expect(calls).toEqual(['Range', 'Range', 'Put', 'Put']);
 });
 
 it('does not repeat a write that may have been executed', async () => {
-  answers = ['drop'];
+  responses = ['drop'];
   expect(await run('put', 'greeting', 'hello')).toEqual({
     code: 1,
     text: 'Error: rpc error: code = Unavailable desc = Connection dropped\n',
@@ -105,7 +105,7 @@ it('does not repeat a write that may have been executed', async () => {
 });
 
 it('does not take a status without a message for an empty response', async () => {
-  answers = [{ code: 0, text: '' }];
+  responses = [{ code: 0, text: '' }];
   expect(await run('put', 'greeting', 'hello')).toMatchObject({ code: 1 });
 });
 
@@ -113,7 +113,7 @@ it.each(['compaction --physical 5', 'defrag', 'endpoint hashkv'])(
   '%s takes as long as it needs, unless etcdctl or a flag sets a limit',
   async (command) => {
     const words = command.split(' ');
-    answers = [new Uint8Array(), new Uint8Array(), new Uint8Array()];
+    responses = [new Uint8Array(), new Uint8Array(), new Uint8Array()];
     expect(await runAs('quoratectl', ...words)).toMatchObject({ code: 0 });
     expect(await runAs('quoratectl', ...words, '--command-timeout', '9s')).toMatchObject({ code: 0 });
     expect(await run(...words)).toMatchObject({ code: 0 });
@@ -123,11 +123,11 @@ it.each(['compaction --physical 5', 'defrag', 'endpoint hashkv'])(
 
 it('says that a key does not exist instead of leaving an empty file', async () => {
   const nothing = RangeResponse.encode(RangeResponse.create());
-  answers = [nothing, nothing, nothing];
+  responses = [nothing, nothing, nothing];
   expect(await runAs('quoratectl', 'get', 'greeting', '-w', 'raw')).toEqual({
     code: 1,
     text: 'Error: greeting does not exist.\n',
   });
-  answers = [nothing];
+  responses = [nothing];
   expect(await runAs('quoratectl', 'get', 'greeting')).toEqual({ code: 0, text: '' });
 });

@@ -9,7 +9,7 @@ import {
 } from '@quorate/client/raw';
 import { type CallStatus, placeOf, setTimer } from '@quorate/client-core';
 import { serverNameOf } from '@quorate/go-text';
-import { callHeaders, handshake, NoAnswerError, UpstreamCall } from '@quorate/grpc-server/client';
+import { callHeaders, handshake, NoResponseError, UpstreamCall } from '@quorate/grpc-server/client';
 import type { Http2ClientConnection } from '@quorate/http2';
 import type { MethodDescriptor } from '@quorate/protocol';
 
@@ -91,7 +91,7 @@ export class ShortConnection implements Disposable {
         response = bytes;
       },
       end(error) {
-        if (error instanceof NoAnswerError) return fail(unavailable('Connection dropped'));
+        if (error instanceof NoResponseError) return fail(unavailable('Connection dropped'));
         if (error !== undefined) return fail({ code: error.code, details: error.message });
         if (response === undefined) return fail(unavailable('No message received'));
         try {

@@ -24,7 +24,7 @@ export function outputFormat({ flags }: CommandContext): OutputFormat {
 }
 
 /** The result of a command, in each format that it supports. */
-export interface Answer {
+export interface Printout {
   /** The format for people. */
   readonly simple: (out: TextWriter) => void;
   /** One `"Name" : value` per line. */
@@ -44,27 +44,27 @@ export interface Answer {
  *
  * @throws {CtlError} if the result does not support it
  */
-export async function print(context: CommandContext, answer: Answer): Promise<void> {
+export async function print(context: CommandContext, printout: Printout): Promise<void> {
   const { flags, io } = context;
   const format = outputFormat(context);
   const out = new TextWriter(flags.has('hex') && flags.bool('hex'));
   const decode = flags.has('decode') && flags.bool('decode');
   if (format === 'simple') {
-    answer.simple(out);
-  } else if (format === 'fields' && answer.fields) {
-    answer.fields(out);
-  } else if (format === 'json' && answer.json) {
-    const value = (decode && answer.decoded?.()) || answer.json();
+    printout.simple(out);
+  } else if (format === 'fields' && printout.fields) {
+    printout.fields(out);
+  } else if (format === 'json' && printout.json) {
+    const value = (decode && printout.decoded?.()) || printout.json();
     out.line(() => goJsonParts(value, decode ? readable : undefined));
-  } else if (format === 'yaml' && answer.json) {
+  } else if (format === 'yaml' && printout.json) {
     const { yamlText } = await import('../format/yaml-text.ts');
-    out.put(yamlText(readable(answer.decoded?.() ?? answer.json())));
-  } else if (format === 'protobuf' && answer.protobuf) {
-    out.put(answer.protobuf());
-  } else if (format === 'raw' && answer.raw) {
-    out.put(...answer.raw());
-  } else if (format === 'table' && answer.table) {
-    const { headings, rows } = answer.table();
+    out.put(yamlText(readable(printout.decoded?.() ?? printout.json())));
+  } else if (format === 'protobuf' && printout.protobuf) {
+    out.put(printout.protobuf());
+  } else if (format === 'raw' && printout.raw) {
+    out.put(...printout.raw());
+  } else if (format === 'table' && printout.table) {
+    const { headings, rows } = printout.table();
     const { isTerminal, columns } = io.stdout;
     // Escaping makes cells wider, so it comes first.
     const shown = isTerminal ? rows.map((row) => row.map(visibleText)) : rows;

@@ -1,6 +1,6 @@
 import { LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { expect, it } from 'vitest';
-import { timeToLiveAnswer } from '../commands/lease/time-to-live-answer.ts';
+import { timeToLivePrintout } from '../commands/lease/time-to-live-printout.ts';
 import { Name, TextWriter } from './text-writer.ts';
 
 /** A ConfigMap without data, named `a`. */
@@ -40,7 +40,7 @@ it.each([
 it('keeps the keys of a lease in their line on a terminal', async () => {
   let text = '';
   const out = new TextWriter();
-  timeToLiveAnswer(LeaseTimeToLiveResponse.create({ keys: [Buffer.from('a\nb')] }), true).simple(out);
+  timeToLivePrintout(LeaseTimeToLiveResponse.create({ keys: [Buffer.from('a\nb')] }), true).simple(out);
   await out.printTo({ isTerminal: true, columns: 80, write: (data) => (text += Buffer.from(data).toString()) });
   expect(text).toContain('keys([a\\nb])');
 });

@@ -70,8 +70,8 @@ it('members that differ without a verdict are critical', () => {
 });
 
 it('an endpoint that is no member is critical although its cluster has the same id, and a silent one is not checked', () => {
-  const answer = (memberId: string) => ({ url: `http://m${memberId}:2379`, answer: { clusterId: 'c', memberId } });
-  const endpoints = [answer('1'), answer('2'), { url: 'http://m3:2379', error: 'refused' }];
+  const respond = (memberId: string) => ({ url: `http://m${memberId}:2379`, answer: { clusterId: 'c', memberId } });
+  const endpoints = [respond('1'), respond('2'), { url: 'http://m3:2379', error: 'refused' }];
   const view = { timeMs: 0, clusterId: 'c', servingId: '1', members: [member(1)], alarms: [], endpoints };
   expect(findingsOf(view, () => 1).slice(0, 2)).toMatchObject([
     {

@@ -22,13 +22,14 @@ interface Cluster {
 async function findings({ all = members, second = [all], status, metrics = '' }: Cluster) {
   const source: ClusterSource = {
     async call<Answer>(path: string, _request: object, id = '1') {
-      const answer = { header: { member_id: id } };
+      const response = { header: { member_id: id } };
       if (path === 'build/status') throw new Error('unknown service');
-      if (path === 'maintenance/status') return { ...answer, version: '3.7.1', leader: '1', ...status?.(id) } as Answer;
-      if (path !== 'cluster/member/list') return answer as Answer;
+      if (path === 'maintenance/status')
+        return { ...response, version: '3.7.1', leader: '1', ...status?.(id) } as Answer;
+      if (path !== 'cluster/member/list') return response as Answer;
       const list = id !== '2' ? all : second.length > 1 ? second.shift() : second[0];
       if (list instanceof Error) throw list;
-      return { ...answer, members: list } as Answer;
+      return { ...response, members: list } as Answer;
     },
     fetchText: async () => metrics,
     keyText: String,

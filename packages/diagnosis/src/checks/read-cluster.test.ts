@@ -3,9 +3,9 @@ import type { ClusterSource } from './cluster-source.ts';
 import { findingsOf } from './findings.ts';
 import { readCluster } from './read-cluster.ts';
 
-/** The findings about a healthy member, some of whose answers differ. */
+/** The findings about a healthy member, some of whose responses differ. */
 async function findingsWith(changes: Readonly<Record<string, object>>, metrics = '') {
-  const answers: Record<string, object> = {
+  const responses: Record<string, object> = {
     'cluster/member/list': { members: [{ ID: '1', name: 'm1', clientURLs: ['http://m1:2379'] }] },
     'maintenance/status': { version: '3.7.0', leader: '1' },
     'build/status': { version: '0.1.0', commit: 'a' },
@@ -13,9 +13,9 @@ async function findingsWith(changes: Readonly<Record<string, object>>, metrics =
   };
   const source: ClusterSource = {
     async call<Answer>(path: string, _request: object, memberId = '1') {
-      const answer = answers[path] ?? {};
-      if (answer instanceof Error) throw answer;
-      return { ...answer, header: { member_id: memberId } } as Answer;
+      const response = responses[path] ?? {};
+      if (response instanceof Error) throw response;
+      return { ...response, header: { member_id: memberId } } as Answer;
     },
     fetchText: async () => metrics,
     keyText: (key) => new TextDecoder().decode(key).replace(/ $/, '\\x20'),

@@ -219,13 +219,13 @@ async function withStatus(
 ): Promise<MemberView> {
   try {
     const startMs = performance.now();
-    const answer = await source.call<StatusJson>('maintenance/status', {}, listed.id);
-    const { cluster_id = '0', member_id = '0', revision = 0 } = answer.header;
+    const response = await source.call<StatusJson>('maintenance/status', {}, listed.id);
+    const { cluster_id = '0', member_id = '0', revision = 0 } = response.header;
     const responder = { clusterId: hexId(cluster_id), memberId: hexId(member_id), revision: Number(revision) };
     // A member's id follows from its peer URLs, so it can be the same in a cluster that it has founded.
     if (responder.clusterId !== clusterId) return asApart(listed, responder);
     if (responder.memberId !== listed.id) throw new Error('its advertised client URL leads to another member');
-    const status = await statusOf(source, listed.id, answer, startMs, gaps);
+    const status = await statusOf(source, listed.id, response, startMs, gaps);
     return { ...listed, status, error: undefined };
   } catch (error) {
     const isRefusing = isRefusal(error as Error);
@@ -268,8 +268,8 @@ async function certificatesOf(source: ClusterSource, member: MemberView): Promis
   if (member.status?.build !== undefined) {
     type Json = Partial<Record<'use' | 'subject' | 'fingerprint' | 'not_after_ms' | 'source', string>>;
     try {
-      const answer = await source.call<{ certificates?: readonly Json[] }>('support/certificates', {}, member.id);
-      return (answer.certificates ?? []).map(
+      const response = await source.call<{ certificates?: readonly Json[] }>('support/certificates', {}, member.id);
+      return (response.certificates ?? []).map(
         ({ use = '', subject = '', fingerprint = '', source = '', not_after_ms }) => ({
           use,
           subject,
@@ -290,27 +290,27 @@ async function certificatesOf(source: ClusterSource, member: MemberView): Promis
 async function statusOf(
   source: ClusterSource,
   id: string,
-  answer: StatusJson,
+  response: StatusJson,
   startMs: number,
   gaps: Gap[],
 ): Promise<MemberStatus> {
   const number = (text: string | undefined) => Number(text ?? 0);
   return {
-    version: answer.version ?? '',
-    storageVersion: answer.storageVersion ?? '',
-    isDowngrading: answer.downgradeInfo?.enabled === true,
-    leaderId: hexId(answer.leader ?? '0'),
-    isLearner: answer.isLearner === true,
-    term: number(answer.raftTerm),
-    index: number(answer.raftIndex),
-    appliedIndex: number(answer.raftAppliedIndex),
-    revision: number(answer.header.revision),
-    sizeBytes: number(answer.dbSize),
-    usedBytes: number(answer.dbSizeInUse),
-    quotaBytes: answer.dbSizeQuota === undefined ? undefined : number(answer.dbSizeQuota),
+    version: response.version ?? '',
+    storageVersion: response.storageVersion ?? '',
+    isDowngrading: response.downgradeInfo?.enabled === true,
+    leaderId: hexId(response.leader ?? '0'),
+    isLearner: response.isLearner === true,
+    term: number(response.raftTerm),
+    index: number(response.raftIndex),
+    appliedIndex: number(response.raftAppliedIndex),
+    revision: number(response.header.revision),
+    sizeBytes: number(response.dbSize),
+    usedBytes: number(response.dbSizeInUse),
+    quotaBytes: response.dbSizeQuota === undefined ? undefined : number(response.dbSizeQuota),
     answeredMs: performance.now() - startMs,
-    errors: answer.errors ?? [],
-    build: await buildOf(source, id, answer.version ?? '').catch(noteGap(gaps, 'the build', id)),
+    errors: response.errors ?? [],
+    build: await buildOf(source, id, response.version ?? '').catch(noteGap(gaps, 'the build', id)),
   };
 }
 

@@ -20,13 +20,13 @@ export async function readStart(source: ClusterSource, member: MemberView, isWat
   const beganMs = performance.now();
   for (let questions = 1; ; questions++) {
     const ageMs = isWatching ? watchedAgeMsMax : Math.floor(performance.now() - beganMs);
-    const answer = await source.call<Json>('support/checkstart', { max_age_ms: `${ageMs}` }, member.id);
-    const problems = (answer.problems ?? []).map(({ check = '', text = '', peer_id: peerId }) => ({
+    const response = await source.call<Json>('support/checkstart', { max_age_ms: `${ageMs}` }, member.id);
+    const problems = (response.problems ?? []).map(({ check = '', text = '', peer_id: peerId }) => ({
       check,
       text,
       peerId,
     }));
-    if (!answer.is_pending) return { problems, basis: 'own' };
+    if (!response.is_pending) return { problems, basis: 'own' };
     if (isWatching) return { problems, basis: 'stale' };
     if (questions === questionsMax) throw new Error('it has not finished its check');
     await (source.pause?.(pauseMs) ?? new Promise((resolve) => setTimeout(resolve, pauseMs)));

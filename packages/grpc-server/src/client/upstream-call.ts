@@ -18,15 +18,15 @@ import { decodeStatusMessage } from '../status/status-message.ts';
 /** How far a stream's window opens for a large message, in bytes: as far as in gRPC for Go. */
 const windowBytesMax = 16 * 1024 * 1024;
 
-/** Receives a member's answer to a call. */
-export interface AnswerHandler {
+/** Receives a member's response to a call. */
+export interface ReplyHandler {
   message(bytes: Uint8Array): void;
   /** Called when the call has ended, except after `cancel`. */
   end(error: RpcError | undefined): void;
 }
 
-/** A call ended without an answer from the member. */
-export class NoAnswerError extends RpcError {
+/** A call ended without a response from the member. */
+export class NoResponseError extends RpcError {
   /** Whether the member may have executed the request. */
   readonly mayHaveExecuted: boolean;
 
@@ -63,7 +63,7 @@ export function callHeaders(
 export class UpstreamCall implements ResponseHandler {
   readonly #connection: Http2ClientConnection;
   readonly #stream: ClientStream;
-  readonly #handler: AnswerHandler;
+  readonly #handler: ReplyHandler;
   readonly #limits: MessageLimits;
   readonly #messages: MessageReader;
   #drained: (() => void)[] = [];
@@ -78,7 +78,7 @@ export class UpstreamCall implements ResponseHandler {
     connection: Http2ClientConnection,
     headers: readonly HeaderField[],
     limits: MessageLimits,
-    handler: AnswerHandler,
+    handler: ReplyHandler,
   ) {
     this.#connection = connection;
     this.#handler = handler;
@@ -152,7 +152,7 @@ export class UpstreamCall implements ResponseHandler {
 
   onReset(_stream: ClientStream, code: ErrorCode): void {
     const isRefused = code === ErrorCode.RefusedStream;
-    this.#end(new NoAnswerError(`the connection to the member was lost: ${errorCodeName(code)}`, !isRefused));
+    this.#end(new NoResponseError(`the connection to the member was lost: ${errorCodeName(code)}`, !isRefused));
   }
 
   onWritable(): void {

@@ -33,7 +33,7 @@ import type {
   TxnRequest,
 } from '@quorate/protocol';
 import type { Call, Responder } from '../rpc/call.ts';
-import type { Answer, UnaryHandler } from '../rpc/method.ts';
+import type { Reply, UnaryHandler } from '../rpc/method.ts';
 import type { AuthBackend } from './auth/auth-backend.ts';
 import type { WatchBackend } from './watch/watch-backend.ts';
 
@@ -91,24 +91,24 @@ export interface MemberView {
 }
 
 /**
- * What a write returns: nothing if the answer goes to the responder, which saves busy methods a promise per call.
+ * What a write returns: nothing if the response goes to the responder, which saves busy methods a promise per call.
  */
-export type WriteAnswer = ReturnType<UnaryHandler<unknown>>;
+export type WriteResponse = ReturnType<UnaryHandler<unknown>>;
 
 /**
  * Keys and values. `raw` holds the bytes that the request was decoded from (see `UnaryHandler` for their lifetime), so
- * a write can be wrapped in a raft entry without encoding it again. The answers are an encoded RangeResponse,
+ * a write can be wrapped in a raft entry without encoding it again. The responses are an encoded RangeResponse,
  * PutResponse, DeleteRangeResponse, TxnResponse or CompactionResponse, with the complete header.
  */
 export interface KvBackend {
-  range(request: RangeRequest, raw: Uint8Array, call: Call): Answer;
+  range(request: RangeRequest, raw: Uint8Array, call: Call): Reply;
   /** Used instead of `range` for a responder that can `stream`, so that a large response is never in memory. */
   streamedRange?(request: RangeRequest, raw: Uint8Array, call: Call, responder: Responder): void;
-  put(request: PutRequest, raw: Uint8Array, call: Call, responder: Responder): WriteAnswer;
-  deleteRange(request: DeleteRangeRequest, raw: Uint8Array, call: Call, responder: Responder): WriteAnswer;
-  txn(request: TxnRequest, raw: Uint8Array, call: Call, responder: Responder): WriteAnswer;
+  put(request: PutRequest, raw: Uint8Array, call: Call, responder: Responder): WriteResponse;
+  deleteRange(request: DeleteRangeRequest, raw: Uint8Array, call: Call, responder: Responder): WriteResponse;
+  txn(request: TxnRequest, raw: Uint8Array, call: Call, responder: Responder): WriteResponse;
   /** With `physical`, answers only after the compaction has been carried out. */
-  compact(request: CompactionRequest, raw: Uint8Array, call: Call): Answer;
+  compact(request: CompactionRequest, raw: Uint8Array, call: Call): Reply;
 }
 
 export interface LeaseBackend {

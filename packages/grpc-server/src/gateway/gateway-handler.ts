@@ -122,7 +122,7 @@ async function unaryResponse(
   return {
     status: 200,
     headers: okHeaders,
-    body: await conversion.toJson(response, await call.streamedAnswer(), call),
+    body: await conversion.toJson(response, await call.streamedResponse(), call),
   };
 }
 

@@ -67,13 +67,13 @@ it('an error reaches the caller', () => {
 it('a large answer is converted in parts, and counts as unread until then', async () => {
   const sharing = new Sharing({ clock: systemClock, processBytes: 20e6 });
   const conversion = new JsonConversion(sharing);
-  const answerOf = (keys: number) =>
+  const responseOf = (keys: number) =>
     RangeResponse.encode(
       RangeResponse.create({ kvs: Array(keys).fill(KeyValue.create({ value: new Uint8Array(1e5) })) }),
     );
   const parts = [];
   const held = [];
-  for await (const part of await conversion.toJson(RangeResponse, answerOf(10), call)) {
+  for await (const part of await conversion.toJson(RangeResponse, responseOf(10), call)) {
     parts.push(Buffer.from(part));
     held.push(sharing.clients.bytes);
   }

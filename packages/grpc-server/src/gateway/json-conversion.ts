@@ -75,9 +75,9 @@ export class JsonConversion {
     return this.#inParts(codec, new UnreadMessage(message), call);
   }
 
-  /** What is in memory and not converted yet counts as an answer that waits for its client. */
+  /** What is in memory and not converted yet counts as a response that waits for its client. */
   async *#inParts(codec: AnyMessageCodec, message: UnreadMessage, call: Call): AsyncGenerator<Uint8Array> {
-    const holding = this.#sharing.answers.holdingOf(accountOf(call));
+    const holding = this.#sharing.responses.holdingOf(accountOf(call));
     const pieces = jsonPieces(codec, message, message.length);
     try {
       for (;;) {

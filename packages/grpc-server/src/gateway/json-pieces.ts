@@ -119,7 +119,7 @@ export function* jsonPieces(
   yield before === '{' ? '{}' : `${list ? ']' : ''}}`;
 }
 
-/** `startBytes` are the tag with the number or length after it. etcd's answers have no numbers of fixed size. */
+/** `startBytes` are the tag with the number or length after it. etcd's responses have no numbers of fixed size. */
 function nextField(message: UnreadMessage): { number: number; startBytes: number; contentBytes: number } {
   const bytes = message.peek(Math.min(fieldStartBytesMax, message.length));
   const tag = readUint32(bytes, 0, bytes.length);

@@ -9,14 +9,14 @@ import { hostName } from './access-control.ts';
 const port = 22_020;
 const address = { host: '127.0.0.1', port };
 
-interface Answer {
+interface Reply {
   readonly status: number | undefined;
   readonly headers: NodeJS.Dict<string | string[]>;
   readonly body: string;
 }
 
 /** Uses `node:http` because `fetch` does not allow setting the `Host` header. */
-function send(method: string, path: string, headers: Record<string, string>): Promise<Answer> {
+function send(method: string, path: string, headers: Record<string, string>): Promise<Reply> {
   return new Promise((resolve, reject) => {
     const sent = request({ ...address, method, path, headers, agent: false }, async (response) => {
       const body = (await response.toArray()).join('');

@@ -17,12 +17,12 @@ const request = (path: string, chunks: Uint8Array[] = []): HttpRequest => ({
 });
 
 it('an exact path takes precedence, then the longest prefix', async () => {
-  const answer = (body: string) => () => ({ status: 200, body });
+  const respond = (body: string) => () => ({ status: 200, body });
   const router = new HttpRouter()
-    .route('/', answer('root'))
-    .route('/v3/', answer('gateway'))
-    .route('/v3/kv/', answer('keys'))
-    .route('/v3/kv/put', answer('put'));
+    .route('/', respond('root'))
+    .route('/v3/', respond('gateway'))
+    .route('/v3/kv/', respond('keys'))
+    .route('/v3/kv/put', respond('put'));
   const body = async (path: string) => (await router.handle(request(path))).body;
   expect(await body('/v3/kv/put')).toBe('put');
   expect(await body('/v3/kv/range')).toBe('keys');

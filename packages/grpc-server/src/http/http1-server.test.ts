@@ -93,7 +93,7 @@ it('a stream may be answered while its requests are still being sent', async () 
 });
 
 it('answers that nobody reads are bounded, and who reads gets all', async () => {
-  // Half as much again as the limit for unread answers, over all connections.
+  // Half as much again as the limit for unread responses, over all connections.
   const body = new Uint8Array(64 * 1024 * 1024);
   const listener = new ClientListener({ http: () => ({ status: 200, body }) });
   await listener.listen({ host, port });
@@ -122,14 +122,14 @@ it('answers that nobody reads are bounded, and who reads gets all', async () => 
 
 it('pipelined requests are answered one after the other, and none after the client has left', async () => {
   const started: string[] = [];
-  const answers: (() => void)[] = [];
+  const responses: (() => void)[] = [];
   let isAbandoned = false;
   const handler = ({ path, signal }: HttpRequest) => {
     started.push(path);
     signal.addEventListener('abort', () => {
       isAbandoned = path === '/2';
     });
-    return new Promise<HttpResponse>((resolve) => answers.push(() => resolve({ status: 200, body: path })));
+    return new Promise<HttpResponse>((resolve) => responses.push(() => resolve({ status: 200, body: path })));
   };
   const http = createHttp1Server({
     handler,
@@ -140,11 +140,11 @@ it('pipelined requests are answered one after the other, and none after the clie
   const client = connect(port, host);
   client.write(['/1', '/2', '/3'].map((path) => `GET ${path} HTTP/1.1\r\nhost: x\r\n\r\n`).join(''));
   await vi.waitFor(() => expect(started).toEqual(['/1']));
-  answers[0]?.();
+  responses[0]?.();
   await vi.waitFor(() => expect(started).toEqual(['/1', '/2']));
   client.destroy();
   await vi.waitFor(() => expect(isAbandoned).toBe(true));
-  answers[1]?.();
+  responses[1]?.();
   listener.close();
   http.close();
   await once(listener, 'close');

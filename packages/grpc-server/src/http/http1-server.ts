@@ -1,9 +1,9 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { PacedSocket } from '../listener/paced-socket.ts';
-import { answerInOrder } from './answer-in-order.ts';
 import { bytesOfStream } from './bytes-of-stream.ts';
 import { type HttpHandler, type HttpRequest, type HttpResponse, parseTarget, plainText } from './http-message.ts';
+import { respondInOrder } from './respond-in-order.ts';
 
 /** etcd's ReadHeaderTimeout: how long a client may take to send its headers, in milliseconds. */
 const headersTimeoutMs = 300_000;
@@ -52,7 +52,7 @@ export function createHttp1Server(options: Http1Options): Server {
     // 7.8).
     shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === 'websocket',
   });
-  answerInOrder(server, (incoming, outgoing) => void answer(options, incoming, outgoing));
+  respondInOrder(server, (incoming, outgoing) => void respond(options, incoming, outgoing));
   // Node starts to track connections, for timeouts and to close idle ones, on this event.
   server.emit('listening');
   if (options.onUpgrade !== undefined) {
@@ -79,7 +79,7 @@ function endWith(socket: Duplex, { status, headers = {}, body }: HttpResponse): 
   socket.end(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\n${lines.join('')}\r\n${text}`);
 }
 
-async function answer(options: Http1Options, incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
+async function respond(options: Http1Options, incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
   const gone = new AbortController();
   outgoing.on('close', () => gone.abort());
   try {

@@ -18,7 +18,7 @@ const request = encodeHeaderBlock([
   [':authority', 'a'],
 ]);
 
-/** Sends frames one at a time, waiting for the answer to each. Resolves to the frames received. */
+/** Sends frames one at a time, waiting for the response to each. Resolves to the frames received. */
 async function converse(...sent: readonly Buffer[]): Promise<{ type: number; payload: Buffer }[]> {
   await using _server = await TestServer.start({ address: { host: '127.0.0.1', port } });
   const socket = connect(port, '127.0.0.1');

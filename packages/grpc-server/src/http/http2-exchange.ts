@@ -8,7 +8,8 @@ import {
 import { type HttpHandler, type HttpRequest, type HttpResponse, parseTarget, plainText } from './http-message.ts';
 
 /**
- * Request bytes still accepted after the answer was sent, which is roughly what is in flight when the answer arrives.
+ * Request bytes still accepted after the response was sent, which is roughly what is in flight when the response
+ * arrives.
  */
 const drainedBytesMax = 64 * 1024;
 
@@ -25,7 +26,7 @@ export function serveHttp(
   secure: boolean,
 ): StreamHandler<ServerStream> {
   const exchange = new Http2Exchange(stream, endStream);
-  void exchange.answer(headers, handler, client, secure);
+  void exchange.respond(headers, handler, client, secure);
   return exchange;
 }
 
@@ -44,7 +45,7 @@ class Http2Exchange implements StreamHandler<ServerStream> {
     this.#remoteEnded = endStream;
   }
 
-  async answer(headers: RequestHeaders, handler: HttpHandler, client: Http2Client, secure: boolean): Promise<void> {
+  async respond(headers: RequestHeaders, handler: HttpHandler, client: Http2Client, secure: boolean): Promise<void> {
     try {
       const request = this.#request(headers, client, secure);
       await this.#send(request === undefined ? plainText(400, '400 Bad Request\n') : await handler(request), headers);

@@ -78,8 +78,8 @@ it('the other member learns the address of the client, which the client cannot c
     body: header('grpc-metadata-quorate-client') ?? '',
   }));
   const headers = { connection: 'close', 'quorate-member': 'b', 'grpc-metadata-quorate-client': '10.0.0.1:1' };
-  const answer = await fetch(`http://127.0.0.1:${ports.a}/v3/kv/range`, { method: 'POST', headers });
-  expect(await answer.text()).toMatch(/^127\.0\.0\.1:\d+$/);
+  const response = await fetch(`http://127.0.0.1:${ports.a}/v3/kv/range`, { method: 'POST', headers });
+  expect(await response.text()).toMatch(/^127\.0\.0\.1:\d+$/);
 });
 
 it('a long response arrives complete', async () => {
@@ -132,7 +132,7 @@ it('a body where none belongs does not become a request', async () => {
 /** One client can send any number of requests over a single connection, but each needs a connection between members. */
 it('unfinished requests take only a few connections to another member', async () => {
   let connections = 0;
-  const answers: unknown[] = [];
+  const responses: unknown[] = [];
   await using _a = await startMember('a');
   await using _b = await startMember('b', async (request) => {
     connections++;
@@ -142,7 +142,7 @@ it('unfinished requests take only a few connections to another member', async ()
   const send = () => {
     const headers = { 'transfer-encoding': 'chunked', 'quorate-member': 'b' };
     const sent = httpRequest({ port: ports.a, path: '/v3/watch', method: 'POST', headers, agent: false });
-    sent.on('response', ({ statusCode }) => answers.push(statusCode));
+    sent.on('response', ({ statusCode }) => responses.push(statusCode));
     sent.on('error', () => undefined).write('{');
     return sent;
   };
@@ -154,7 +154,7 @@ it('unfinished requests take only a few connections to another member', async ()
   const other = httpRequest({ port: ports.a, path: '/v3/health', headers, agent: false, localAddress: '127.0.0.2' });
   const [response] = (await once(other.end(), 'response')) as [IncomingMessage];
   expect(response.statusCode).toBe(200);
-  await expect.poll(() => answers).toEqual([503]);
+  await expect.poll(() => responses).toEqual([503]);
   for (const each of unfinished) each.destroy();
   await expect.poll(() => ask('b')).toMatchObject({ status: 200 });
 });

@@ -189,7 +189,7 @@ it('a unix socket also serves both', async () => {
 
 it('the protocol is found out although the first bytes come one at a time', async () => {
   await using _server = await TestServer.start({ address });
-  for (const [bytes, answer] of [
+  for (const [bytes, response] of [
     ['GET /version HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n', 'HTTP/1.1 200 OK'],
     ['POST /version HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n', 'HTTP/1.1 405'],
     ['PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\u0004\0\0\0\0\0', '\u0004'],
@@ -202,9 +202,9 @@ it('the protocol is found out although the first bytes come one at a time', asyn
     let received = '';
     for await (const chunk of socket) {
       received += chunk;
-      if (received.includes(answer)) break;
+      if (received.includes(response)) break;
     }
-    expect(received).toContain(answer);
+    expect(received).toContain(response);
     socket.destroy();
   }
 });
@@ -261,11 +261,11 @@ it('stopping lets a request of HTTP/1.1 end', async () => {
       }),
   });
   await listener.listen(address);
-  const answer = fetch(`http://127.0.0.1:${port}/`);
+  const response = fetch(`http://127.0.0.1:${port}/`);
   await expect.poll(() => finish !== undefined).toBe(true);
   const stopped = listener.shutdown(60_000);
   finish?.();
-  expect(await (await answer).text()).toBe('done');
+  expect(await (await response).text()).toBe('done');
   // The client would keep the connection open.
   await stopped;
 });
@@ -273,12 +273,12 @@ it('stopping lets a request of HTTP/1.1 end', async () => {
 it('a client that speaks neither protocol is disconnected silently', async () => {
   await using _server = await TestServer.start({ address });
   const socket = connect(port, '127.0.0.1');
-  const answer: Buffer[] = [];
-  socket.on('data', (chunk: Buffer) => answer.push(chunk));
+  const response: Buffer[] = [];
+  socket.on('data', (chunk: Buffer) => response.push(chunk));
   socket.on('error', () => {});
   socket.write('INVALID CONNECTION PREFACE\r\n\r\n');
   await new Promise((resolve) => socket.once('close', resolve));
-  expect(answer).toEqual([]);
+  expect(response).toEqual([]);
 });
 
 /** Runs `body` and resolves to the uncaught errors, which would end a member's process. */

@@ -2,7 +2,7 @@ import { compress } from './compression.ts';
 import { type EncodedMessage, joinMessage } from './framing.ts';
 import { compressedPrefixOf } from './prefix.ts';
 
-/** Compresses the messages of an answer. Keeps them in order, although large ones are compressed asynchronously. */
+/** Compresses the messages of a response. Keeps them in order, although large ones are compressed asynchronously. */
 export class CompressedOutput {
   readonly #send: (framed: readonly Uint8Array[]) => void;
   readonly #fail: (error: unknown) => void;

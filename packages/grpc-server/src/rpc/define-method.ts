@@ -35,7 +35,7 @@ export function streaming<Request, Response>(
  * Opens a call whose client sends one message and receives a stream. Runs `handle` with the request, then ends the
  * call: with OK when `handle` returns, or with the error's status when it throws.
  */
-export function answerOneRequest<Request>(
+export function respondToOneRequest<Request>(
   handle: (request: Request, raw: Uint8Array, call: StreamCall) => Promise<void>,
 ): StreamOpener<Request> {
   return (call) => {

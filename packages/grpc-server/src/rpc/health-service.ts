@@ -2,7 +2,7 @@ import { HealthCheckResponse, ServingStatus, services } from '@quorate/protocol'
 import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 import type { StreamCall } from './call.ts';
-import { answerOneRequest, streaming, unary } from './define-method.ts';
+import { respondToOneRequest, streaming, unary } from './define-method.ts';
 import type { AnyMethod } from './method.ts';
 
 const health = services['grpc.health.v1.Health'];
@@ -21,7 +21,7 @@ export class HealthService {
     unary(health.List, () => ({ statuses: [{ service: '', status: { status: this.#status } }] })),
     streaming(
       health.Watch,
-      answerOneRequest(({ service }, _raw, call) => this.#watch(service, call)),
+      respondToOneRequest(({ service }, _raw, call) => this.#watch(service, call)),
     ),
   ];
 

@@ -125,16 +125,16 @@ export class LocalCall extends ServerCall {
 
   /** The single message of a unary answer. Throws the status if it is not OK. */
   async answer(): Promise<Uint8Array> {
-    return joinMessage(await this.encodedAnswer());
+    return joinMessage(await this.encodedResponse());
   }
 
   /** The same without copying its parts together. */
-  async encodedAnswer(): Promise<EncodedMessage> {
-    return collectMessage(await this.streamedAnswer());
+  async encodedResponse(): Promise<EncodedMessage> {
+    return collectMessage(await this.streamedResponse());
   }
 
   /** The same without holding a large one in memory. Read a streamed message to its end, or close it. */
-  async streamedAnswer(): Promise<EncodedMessage | StreamedMessage> {
+  async streamedResponse(): Promise<EncodedMessage | StreamedMessage> {
     for await (const message of this.encodedMessages()) return message;
     throw new RpcError(StatusCode.Internal, 'the call ended without a response');
   }

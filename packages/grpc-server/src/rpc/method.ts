@@ -12,7 +12,7 @@ export interface MessageEncoder<T> {
 }
 
 /** One encoded response, returned directly or as a promise. */
-export type Answer = EncodedMessage | Promise<EncodedMessage>;
+export type Reply = EncodedMessage | Promise<EncodedMessage>;
 
 /**
  * Answers a unary call with the encoded response, returned directly or as a promise. Throws or rejects with an

@@ -42,7 +42,7 @@ function handleAfter(held: Promise<void>, call: ServerCall, raw: Uint8Array): vo
 
 function handleUnary(call: ServerCall, raw: Uint8Array, hasPassed: boolean): void {
   const { definition } = call.registered;
-  let answer: ReturnType<UnaryHandler<unknown>>;
+  let response: ReturnType<UnaryHandler<unknown>>;
   try {
     if (definition.kind !== 'unary') throw new TypeError(`${definition.path} is not a unary method`);
     const held = hasPassed ? undefined : passGates(call, raw);
@@ -53,21 +53,21 @@ function handleUnary(call: ServerCall, raw: Uint8Array, hasPassed: boolean): voi
     const request = decodeRequest(definition.request, raw);
     call.decodedRequest = request;
     call.isHandling = true;
-    answer = definition.handle(request, raw, call);
+    response = definition.handle(request, raw, call);
   } catch (error) {
     call.fail(error);
     return;
   }
-  if (answer === undefined) {
+  if (response === undefined) {
     call.watchDeadline();
-  } else if (answer instanceof Promise) {
+  } else if (response instanceof Promise) {
     call.watchDeadline();
-    answer.then(
+    response.then(
       (message) => call.respond(message),
       (error) => call.fail(error),
     );
   } else {
-    call.respond(answer);
+    call.respond(response);
   }
 }
 

@@ -176,7 +176,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
     );
   }
 
-  /** Sends the answer and the status. Transports that can send both together override this. */
+  /** Sends the response and the status. Transports that can send both together override this. */
   protected finishWith(message: EncodedMessage): void {
     this.deliver(message);
     this.finish(undefined);
@@ -235,7 +235,7 @@ export abstract class ServerCall implements StreamCall, Expiring {
   cancel(reason: RpcError): void {
     if (this.#ended) return;
     this.#cancelReason = reason;
-    // A handler that watches the signal stops by itself, perhaps without an answer.
+    // A handler that watches the signal stops by itself, perhaps without a response.
     if (this.#abort !== undefined) this.isHandling = false;
     this.#conclude(reason);
     this.#abort?.abort(reason);

@@ -1,6 +1,6 @@
 import { Metadata } from '../metadata/metadata.ts';
 import type { AnyMethod, StreamOpener } from '../rpc/method.ts';
-import { answerOneRequest } from '../rpc/define-method.ts';
+import { respondToOneRequest } from '../rpc/define-method.ts';
 import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 
@@ -68,7 +68,7 @@ export function echoMethods(log: EchoLog = new EchoLog()): AnyMethod[] {
       kind: 'server_stream',
       path: '/test.Echo/Repeat',
       request: plainBytes,
-      open: answerOneRequest<Uint8Array>(async (request, _raw, call) => {
+      open: respondToOneRequest<Uint8Array>(async (request, _raw, call) => {
         const [count = 0, bytes = 0] = Buffer.from(request).toString().split(' ').map(Number);
         for (let i = 0; i < count && !call.ended; i++) {
           if (!call.write(Buffer.alloc(bytes, i))) await call.drained();

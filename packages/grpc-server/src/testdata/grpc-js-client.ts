@@ -11,7 +11,7 @@ import {
 
 const same = (bytes: Buffer): Buffer => bytes;
 
-/** The result of a unary call: the answer or the error, and the metadata sent with it. */
+/** The result of a unary call: the response or the error, and the metadata sent with it. */
 export interface UnaryOutcome {
   readonly answer: Buffer | undefined;
   readonly error: ServiceError | undefined;
@@ -49,7 +49,7 @@ export class GrpcJsClient implements Disposable {
     });
   }
 
-  /** Makes a unary call. Resolves to the answer, or rejects with the call's error. */
+  /** Makes a unary call. Resolves to the response, or rejects with the call's error. */
   async call(path: string, message: Uint8Array): Promise<Buffer> {
     const { answer, error } = await this.unary(path, message);
     if (error !== undefined) throw error;
@@ -58,8 +58,8 @@ export class GrpcJsClient implements Disposable {
 
   join(path: string, messages: readonly Uint8Array[]): Promise<Buffer> {
     return new Promise((resolve, reject) => {
-      const call = this.#client.makeClientStreamRequest<Buffer, Buffer>(path, same, same, (error, answer) =>
-        error ? reject(error) : resolve(answer as Buffer),
+      const call = this.#client.makeClientStreamRequest<Buffer, Buffer>(path, same, same, (error, response) =>
+        error ? reject(error) : resolve(response as Buffer),
       );
       for (const message of messages) call.write(Buffer.from(message));
       call.end();

@@ -78,7 +78,7 @@ export class GrpcConnection implements ServerHandler, CallConnection, Reader {
       limits: {
         concurrentStreamsMax: options.concurrentStreamsMax,
         streamWindowBytes,
-        connectionQueueBytesMax: sharing.bytesMax(limits.answersOfClient),
+        connectionQueueBytesMax: sharing.bytesMax(limits.responsesOfClient),
         writeStallTimeoutMs: limits.stalledStream.max,
       },
       clock: options.clock,
@@ -107,8 +107,8 @@ export class GrpcConnection implements ServerHandler, CallConnection, Reader {
     return serveHttp(stream, headers, endStream, http, this, secure);
   }
 
-  #refuse(stream: ServerStream, answer: Parameters<ServerStream['respond']>[0], endStream: boolean): void {
-    stream.respond(answer, true);
+  #refuse(stream: ServerStream, response: Parameters<ServerStream['respond']>[0], endStream: boolean): void {
+    stream.respond(response, true);
     if (!endStream) stream.reset(ErrorCode.NoError);
   }
 

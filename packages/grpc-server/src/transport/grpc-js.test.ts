@@ -20,8 +20,8 @@ it('unary calls are answered, at once or later, whatever their size up to the li
   for (const size of [0, 1, 5, 16_379, 16_384, 100_000, 2_097_152]) {
     const message = Buffer.alloc(size, 'abcdefg');
     for (const method of ['Unary', 'Later']) {
-      const answer = await client.call(`/test.Echo/${method}`, message);
-      expect(answer.equals(message), `${method} ${size}`).toBe(true);
+      const response = await client.call(`/test.Echo/${method}`, message);
+      expect(response.equals(message), `${method} ${size}`).toBe(true);
     }
   }
 });
@@ -152,19 +152,19 @@ it('a client that compresses is understood and answered in kind', async () => {
   const chat = client.chat('/test.Echo/Chat');
   chat.write(message);
   chat.end();
-  const answers = (await chat.toArray()) as Buffer[];
-  expect(answers.map((answer) => answer.equals(message))).toEqual([true]);
+  const responses = (await chat.toArray()) as Buffer[];
+  expect(responses.map((response) => response.equals(message))).toEqual([true]);
 });
 
 it('a thousand calls at once on one connection, each with its own answer', async () => {
   await using server = await start();
   using client = new GrpcJsClient(target);
-  const answers = await Promise.all(
+  const responses = await Promise.all(
     Array.from({ length: 1_000 }, (_, i) =>
       client.call(i % 2 ? '/test.Echo/Unary' : '/test.Echo/Later', bytes(`call ${i}`)),
     ),
   );
-  expect(answers.map(String)).toEqual(Array.from({ length: 1_000 }, (_, i) => `call ${i}`));
+  expect(responses.map(String)).toEqual(Array.from({ length: 1_000 }, (_, i) => `call ${i}`));
   expect(server.grpc.metrics()).toMatchObject({ openConnections: 1, receivedBytes: 7_890, sentBytes: 7_890 });
 });
 

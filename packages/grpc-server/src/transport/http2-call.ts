@@ -258,7 +258,7 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
 
   protected override deliver(message: EncodedMessage): boolean {
     if (this.#encoding === 'identity') return this.#send(framedParts(message));
-    // Like grpc-go, compress the answer if the client compressed its request.
+    // Like grpc-go, compress the response if the client compressed its request.
     this.#compressed ??= new CompressedOutput(
       (framed) => {
         if (this.#send(framed)) this.onWritable();

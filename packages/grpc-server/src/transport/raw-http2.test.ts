@@ -12,7 +12,7 @@ import { Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { frameMessage, readPrefixLength, writePrefix } from '../message/framing.ts';
 import type { Responder } from '../rpc/call.ts';
-import { answerOneRequest } from '../rpc/define-method.ts';
+import { respondToOneRequest } from '../rpc/define-method.ts';
 import type { AnyMethod } from '../rpc/method.ts';
 import { echoMethods, plainBytes } from '../testdata/echo-methods.ts';
 import { callFrames, frame, framesOf, preface } from '../testdata/raw-frames.ts';
@@ -21,8 +21,8 @@ import { streamWindowBytes } from './http2-call.ts';
 
 const port = 22_050;
 const address = { host: '127.0.0.1', port };
-/** Several hundred frames, so the client's window opens many times before the answer ends. */
-const largeAnswerBytes = 8_000_000;
+/** Several hundred frames, so the client's window opens many times before the response ends. */
+const largeResponseBytes = 8_000_000;
 
 const unfinishedRequests = 400;
 
@@ -67,23 +67,26 @@ it('an answer is headers, a framed message and trailers', async () => {
   await using _server = await start();
   await using client = new RawClient();
   const message = frameMessage(Buffer.from('hello'));
-  const answer = await client.send({ ...grpcHeaders, ':path': '/test.Echo/Unary' }, message);
-  expect(answer.headers).toMatchObject({ ':status': 200, 'content-type': 'application/grpc' });
-  expect(answer.body.equals(message)).toBe(true);
-  expect(answer.trailers['grpc-status']).toBe('0');
+  const response = await client.send({ ...grpcHeaders, ':path': '/test.Echo/Unary' }, message);
+  expect(response.headers).toMatchObject({ ':status': 200, 'content-type': 'application/grpc' });
+  expect(response.body.equals(message)).toBe(true);
+  expect(response.trailers['grpc-status']).toBe('0');
 });
 
 it('an error before any message is one header block, its text percent-encoded', async () => {
   await using _server = await start();
   await using client = new RawClient();
-  const answer = await client.send({ ...grpcHeaders, ':path': '/test.Echo/Fail' }, frameMessage(Buffer.from('ä %\n')));
-  expect(answer.headers).toMatchObject({
+  const response = await client.send(
+    { ...grpcHeaders, ':path': '/test.Echo/Fail' },
+    frameMessage(Buffer.from('ä %\n')),
+  );
+  expect(response.headers).toMatchObject({
     ':status': 200,
     'grpc-status': '10',
     'grpc-message': '%C3%A4 %25%0A',
     'reason-bin': 'AQI',
   });
-  expect(answer.body).toHaveLength(0);
+  expect(response.body).toHaveLength(0);
 });
 
 it('a non-gRPC request for a gRPC method gets 415', async () => {
@@ -182,8 +185,8 @@ it('unfinished requests of a client take little memory, and others are served be
   await expect.poll(() => requests.bytes - before).toBeGreaterThan(firstWindows + 25_000_000);
   await using client = new RawClient();
   for (let count = 0; count < 20; count++) {
-    const answer = await client.send({ ...grpcHeaders, ':path': '/test.Echo/Unary' }, frameMessage(Buffer.from('x')));
-    expect(answer.trailers['grpc-status']).toBe('0');
+    const response = await client.send({ ...grpcHeaders, ':path': '/test.Echo/Unary' }, frameMessage(Buffer.from('x')));
+    expect(response.trailers['grpc-status']).toBe('0');
   }
   expect(requests.bytes - before).toBeLessThan(firstWindows + 35_000_000);
   hoarder.session.destroy();
@@ -199,8 +202,8 @@ it('a connection with large unread responses still accepts requests', async () =
     return new Promise((resolve) => request.on('response', resolve));
   });
   await Promise.all(large);
-  const answer = await client.send({ ...grpcHeaders, ':path': '/test.Echo/Unary' }, frameMessage(Buffer.from('x')));
-  expect(answer.trailers['grpc-status']).toBe('0');
+  const response = await client.send({ ...grpcHeaders, ':path': '/test.Echo/Unary' }, frameMessage(Buffer.from('x')));
+  expect(response.trailers['grpc-status']).toBe('0');
 });
 
 it('a client that reads none of too much is disconnected, one that has read everything is not', async () => {
@@ -220,11 +223,11 @@ it('many large requests at once on one connection are all served', async () => {
   await using _server = await start();
   await using client = new RawClient();
   const message = frameMessage(Buffer.alloc(1_500_000, 'x'));
-  const answers = Array.from({ length: 60 }, () =>
+  const responses = Array.from({ length: 60 }, () =>
     client.send({ ...grpcHeaders, ':path': '/test.Echo/Unary' }, message),
   );
-  for (const answer of answers) {
-    const { body, trailers } = await answer;
+  for (const response of responses) {
+    const { body, trailers } = await response;
     expect([body.length, trailers['grpc-status']]).toEqual([message.length, '0']);
   }
 });
@@ -265,7 +268,7 @@ it('large messages are packed and unpacked beside the calls of others, and a str
 it('a streamed message follows those that are still being compressed', async () => {
   const plain = [1, 2, 3, 4].map((value) => Buffer.alloc(100_000, value));
   const chunks = plain.slice(3);
-  const open = answerOneRequest<Uint8Array>(async (_request, _raw, call) => {
+  const open = respondToOneRequest<Uint8Array>(async (_request, _raw, call) => {
     for (const message of plain.slice(0, 3)) call.write(message);
     await call.drained();
     const read = async () => (chunks.length > 0 ? chunks.splice(0) : undefined);
@@ -311,7 +314,7 @@ it('a client may ping while it receives a large response', async () => {
   let goaways = 0;
   client.session.on('goaway', () => goaways++);
   const request = client.session.request({ ...grpcHeaders, ':path': '/test.Echo/Repeat' });
-  request.on('error', () => {}).end(frameMessage(Buffer.from(`1 ${largeAnswerBytes}`)));
+  request.on('error', () => {}).end(frameMessage(Buffer.from(`1 ${largeResponseBytes}`)));
   let pings = 0;
   // Measures bandwidth like gRPC clients in Go and Java: one ping at a time, and the next one with the next data.
   let measuring = false;
@@ -324,7 +327,7 @@ it('a client may ping while it receives a large response', async () => {
     });
     pings++;
   }
-  expect({ received, goaways }).toEqual({ received: largeAnswerBytes + 5, goaways: 0 });
+  expect({ received, goaways }).toEqual({ received: largeResponseBytes + 5, goaways: 0 });
   expect(pings).toBeGreaterThan(10);
 });
 
@@ -457,8 +460,8 @@ it('gates see each call first, and may reject it', async () => {
   });
   await using client = new RawClient();
   const headers = { ...grpcHeaders, ':path': '/test.Echo/Unary' };
-  const answer = await client.send(headers, frameMessage(Buffer.from('x')));
-  expect(answer.body.subarray(5).toString()).toBe('x');
+  const response = await client.send(headers, frameMessage(Buffer.from('x')));
+  expect(response.body.subarray(5).toString()).toBe('x');
   const refused = await client.send({ ...headers, 'x-refuse': '1' }, frameMessage(Buffer.from('x')));
   expect(refused.headers).toMatchObject({ 'grpc-status': '2', 'grpc-message': 'refused' });
   expect(seen).toEqual(['Unary', 'Unary']);

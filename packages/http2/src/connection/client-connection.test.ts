@@ -39,12 +39,12 @@ it('requests have growing odd identifiers; headers, data and trailers come back'
   const first = server.request();
   const second = server.request();
   expect([first.stream.id, second.stream.id]).toEqual([1, 3]);
-  const answer = [
+  const response = [
     headersFrame(3, [...ok, ['x', 'y']], false),
     dataFrame(3, 'body'),
     headersFrame(3, [['t', 'u']], true),
   ];
-  expect(server.outcome(...answer)).toBe('accepted');
+  expect(server.outcome(...response)).toBe('accepted');
   expect(second).toMatchObject({ ended: true, body: Buffer.from('body'), trailers: [['t', 'u']] });
   expect(second.headers[0]).toMatchObject({ status: 200, fields: [['x', 'y']] });
   expect(second.stream.closed).toBe(true);

@@ -208,11 +208,11 @@ export abstract class Http2Connection<Stream extends StreamState = StreamState> 
   }
 
   /**
-   * Sends a PING. `onAnswer` receives the round-trip time in milliseconds. It is not called if the connection closes
+   * Sends a PING. `onResponse` receives the round-trip time in milliseconds. It is not called if the connection closes
    * first.
    */
-  ping(onAnswer: (roundTripMs: number) => void): void {
-    if (!this.#closed) this.writer.frame(FrameType.Ping, 0, 0, this.#pings.create(onAnswer));
+  ping(onResponse: (roundTripMs: number) => void): void {
+    if (!this.#closed) this.writer.frame(FrameType.Ping, 0, 0, this.#pings.create(onResponse));
   }
 
   /**

@@ -338,12 +338,12 @@ export class IncomingFrames implements FrameSink {
     this.#guards.pings.take();
     if (!this.#owesProbe && isBandwidthProbe(bytes, start)) {
       this.#owesProbe = true;
-      this.#probes.add(() => this.#answerProbe());
+      this.#probes.add(() => this.#respondToProbe());
     } else this.#writer.frame(FrameType.Ping, Flag.Ack, 0, bytes.subarray(start, start + 8));
     this.#rules.onPing();
   }
 
-  #answerProbe(): void {
+  #respondToProbe(): void {
     this.#owesProbe = false;
     if (!this.closed) this.#writer.frame(FrameType.Ping, Flag.Ack, 0, probePayload);
   }

@@ -4,7 +4,7 @@ import { TurnEnd } from './turn-end.ts';
 
 /**
  * No more data is added to a write of this size. Each write costs a system call and, with TLS, a turn of the event
- * loop. Small answers wait behind a millisecond of data at most, at a gigabit per second.
+ * loop. Small responses wait behind a millisecond of data at most, at a gigabit per second.
  */
 const writeBytesEnough = 112 * 1024;
 
@@ -32,7 +32,7 @@ class BufferPool {
 }
 
 /**
- * A single answer or event fits into a tiny buffer, and the small answers of one turn into a small one. As many
+ * A single answer or event fits into a tiny buffer, and the small responses of one turn into a small one. As many
  * connections as there are pooled buffers can answer in one turn without allocating, for example when one event goes to
  * ten thousand watchers. This matters because allocating memory outside the heap can trigger full garbage collections.
  */

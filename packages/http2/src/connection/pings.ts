@@ -9,7 +9,7 @@ const outstandingMax = 16;
 
 interface Outstanding {
   readonly sentMs: number;
-  readonly onAnswer: (roundTripMs: number) => void;
+  readonly onResponse: (roundTripMs: number) => void;
 }
 
 /** The PINGs that this side has sent (RFC 9113 section 6.7). */
@@ -23,12 +23,12 @@ export class Pings {
   }
 
   /** Creates the payload of a new PING. If too many are unanswered, forgets the oldest. */
-  create(onAnswer: (roundTripMs: number) => void): Uint8Array {
+  create(onResponse: (roundTripMs: number) => void): Uint8Array {
     if (this.#outstanding.size >= outstandingMax) {
       this.#outstanding.delete(this.#outstanding.keys().next().value as number);
     }
     this.#count = (this.#count + 1) >>> 0;
-    this.#outstanding.set(this.#count, { sentMs: this.#clock.monotonicMs(), onAnswer });
+    this.#outstanding.set(this.#count, { sentMs: this.#clock.monotonicMs(), onResponse });
     const payload = new Uint8Array(8);
     writeUint32(payload, 0, mark);
     writeUint32(payload, 4, this.#count);
@@ -42,6 +42,6 @@ export class Pings {
     const ping = this.#outstanding.get(count);
     if (ping === undefined) return;
     this.#outstanding.delete(count);
-    ping.onAnswer(this.#clock.monotonicMs() - ping.sentMs);
+    ping.onResponse(this.#clock.monotonicMs() - ping.sentMs);
   }
 }

@@ -26,8 +26,8 @@ export interface SchedulerOwner {
 
 /**
  * Decides whose DATA is sent next. While the windows are open, streams are served in order. Streams whose data had to
- * wait take turns, one frame each. Frames are at most 16 KiB, even if the peer allows more, so that a large answer does
- * not delay small ones.
+ * wait take turns, one frame each. Frames are at most 16 KiB, even if the peer allows more, so that a large response
+ * does not delay small ones.
  */
 export class SendScheduler {
   /** Bytes that the peer currently accepts on the whole connection. */

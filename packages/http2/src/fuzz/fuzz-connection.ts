@@ -29,7 +29,7 @@ const limits: Partial<Http2Limits> = {
 };
 
 /** Handlers answer each event with at most this many bytes, so a connection's memory is bounded by its input. */
-const answerBytesMax = 3000;
+const responseBytesMax = 3000;
 
 /**
  * More output bytes per input byte than the limits above allow, plus an allowance for what a connection sends by
@@ -103,7 +103,7 @@ export class FuzzedConnection {
           ...handler,
           onHeaders: (of, headers) => this.events.push(`${of.id} headers ${headers.status}`),
         });
-        if (!endStream) stream.sendData(Buffer.alloc(handlerRandom.below(answerBytesMax)), true);
+        if (!endStream) stream.sendData(Buffer.alloc(handlerRandom.below(responseBytesMax)), true);
       }
     }
   }
@@ -152,7 +152,7 @@ export class FuzzedConnection {
     this.events.push(`${stream.id} opened`);
     if (this.#random.oneIn(10)) stream.reset(8);
     else stream.respond([[':status', '200']], this.#random.oneIn(10));
-    if (this.#random.oneIn(2)) this.#answer(stream);
+    if (this.#random.oneIn(2)) this.#respond(stream);
     return this.#handler();
   }
 
@@ -166,7 +166,7 @@ export class FuzzedConnection {
       onData: (stream: Http2Stream, bytes: Uint8Array, endStream: boolean) => {
         note(stream, `data ${bytes.length} ${endStream}`);
         if (!this.#random.oneIn(4)) stream.consumed(bytes.length);
-        if (this.#random.oneIn(2)) this.#answer(stream);
+        if (this.#random.oneIn(2)) this.#respond(stream);
       },
       onTrailers: (stream: Http2Stream) => note(stream, 'trailers'),
       onReset: (stream: Http2Stream, code: number) => {
@@ -175,14 +175,14 @@ export class FuzzedConnection {
       },
       onWritable: (stream: Http2Stream) => {
         note(stream, 'writable');
-        this.#answer(stream);
+        this.#respond(stream);
       },
     };
   }
 
-  #answer(stream: Http2Stream): void {
+  #respond(stream: Http2Stream): void {
     const random = this.#random;
-    const length = random.below(answerBytesMax);
+    const length = random.below(responseBytesMax);
     if (random.oneIn(12)) stream.reset(random.below(14));
     else if (random.oneIn(6)) stream.sendTrailers([['grpc-status', '0']]);
     else stream.sendData([Buffer.alloc(length >>> 1), Buffer.alloc(length - (length >>> 1))], random.oneIn(4));

@@ -42,22 +42,22 @@ interface Answer {
   trailers: http2.IncomingHttpHeaders;
 }
 
-function answerOf(stream: http2.ClientHttp2Stream): Promise<Answer> {
+function responseOf(stream: http2.ClientHttp2Stream): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const parts: Buffer[] = [];
-    const answer: Answer = { status: 0, headers: {}, body: Buffer.alloc(0), trailers: {} };
+    const response: Answer = { status: 0, headers: {}, body: Buffer.alloc(0), trailers: {} };
     stream.on('response', (headers) => {
-      answer.headers = headers;
-      answer.status = Number(headers[':status']);
+      response.headers = headers;
+      response.status = Number(headers[':status']);
     });
     stream.on('data', (part: Buffer) => parts.push(part));
     stream.on('trailers', (trailers) => {
-      answer.trailers = trailers;
+      response.trailers = trailers;
     });
     stream.on('error', reject);
     stream.on('close', () => {
-      answer.body = Buffer.concat(parts);
-      resolve(answer);
+      response.body = Buffer.concat(parts);
+      resolve(response);
     });
   });
 }
@@ -101,7 +101,7 @@ describe('our server, node:http2 as the client', () => {
     await serve(echo, 21_100);
     const stream = connectNode(21_100).request({ ':method': 'POST', ':path': '/a?b', 'content-type': 'application/x' });
     stream.end('hello');
-    expect(await answerOf(stream)).toMatchObject({
+    expect(await responseOf(stream)).toMatchObject({
       status: 200,
       headers: { 'x-path': '/a?b', 'content-type': 'application/x' },
       body: Buffer.from('hello'),
@@ -113,12 +113,12 @@ describe('our server, node:http2 as the client', () => {
     await serve(echo, 21_102);
     const body = randomBytes(24 * 1024 * 1024);
     const stream = connectNode(21_102).request({ ':method': 'POST' });
-    const answer = answerOf(stream);
+    const response = responseOf(stream);
     for (let at = 0; at < body.length; at += 256 * 1024) {
       if (!stream.write(body.subarray(at, at + 256 * 1024))) await once(stream, 'drain');
     }
     stream.end();
-    expect(digest((await answer).body)).toBe(digest(body));
+    expect(digest((await response).body)).toBe(digest(body));
   });
 
   it('keeps 1,000 streams apart', async () => {
@@ -126,16 +126,16 @@ describe('our server, node:http2 as the client', () => {
     const session = connectNode(21_103);
     session.setMaxListeners(2000);
     await once(session, 'remoteSettings');
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       Array.from({ length: 1000 }, (_, index) => {
         const stream = session.request({ ':method': 'POST', ':path': `/${index}` });
         stream.end(`body ${index} `.repeat(1 + (index % 50)));
-        return answerOf(stream);
+        return responseOf(stream);
       }),
     );
-    answers.forEach((answer, index) => {
-      expect(answer.headers['x-path']).toBe(`/${index}`);
-      expect(answer.body.toString()).toBe(`body ${index} `.repeat(1 + (index % 50)));
+    responses.forEach((response, index) => {
+      expect(response.headers['x-path']).toBe(`/${index}`);
+      expect(response.body.toString()).toBe(`body ${index} `.repeat(1 + (index % 50)));
     });
   });
 
@@ -190,7 +190,7 @@ describe('our server, node:http2 as the client', () => {
     );
     const stream = session.request({ ':method': 'POST' });
     stream.end('after the change');
-    expect((await answerOf(stream)).body.toString()).toBe('after the change');
+    expect((await responseOf(stream)).body.toString()).toBe('after the change');
   });
 });
 
@@ -234,8 +234,8 @@ describe('our client, a server of node:http2', () => {
       stream.on('wantTrailers', () => stream.sendTrailers({ 'x-path': headers[':path'] ?? '' }));
       stream.end('created');
     });
-    const answer = await ask(await connectOurs(21_110), '/made', Buffer.alloc(0));
-    expect(answer).toEqual({ status: 201, body: Buffer.from('created'), trailers: [['x-path', '/made']] });
+    const response = await ask(await connectOurs(21_110), '/made', Buffer.alloc(0));
+    expect(response).toEqual({ status: 201, body: Buffer.from('created'), trailers: [['x-path', '/made']] });
   });
 
   it('uploads and downloads more than all windows', async () => {
@@ -244,8 +244,8 @@ describe('our client, a server of node:http2', () => {
       stream.pipe(stream);
     });
     const body = randomBytes(8 * 1024 * 1024);
-    const answer = await ask(await connectOurs(21_111), '/', body);
-    expect(digest(answer.body)).toBe(digest(body));
+    const response = await ask(await connectOurs(21_111), '/', body);
+    expect(digest(response.body)).toBe(digest(body));
   });
 
   it('runs many requests at once', async () => {
@@ -254,10 +254,10 @@ describe('our client, a server of node:http2', () => {
       stream.end(headers[':path']);
     });
     const connection = await connectOurs(21_112);
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       Array.from({ length: 500 }, (_, i) => ask(connection, `/${i}`, Buffer.from('x'))),
     );
-    expect(answers.map(({ body }) => body.toString())).toEqual(Array.from({ length: 500 }, (_, i) => `/${i}`));
+    expect(responses.map(({ body }) => body.toString())).toEqual(Array.from({ length: 500 }, (_, i) => `/${i}`));
     await connection.shutdown();
     expect(connection.closed).toBe(true);
   });

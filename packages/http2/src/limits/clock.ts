@@ -10,7 +10,7 @@ export interface Http2Clock {
   /** Calls `callback` once, at least `delayMs` milliseconds from now. Must not keep the process alive. */
   setTimer(delayMs: number, callback: () => void): Http2Timer;
   /**
-   * Calls `callback` once the input that has already arrived has been processed. A connection then sends its answers.
+   * Calls `callback` once the input that has already arrived has been processed. A connection then sends its responses.
    */
   nextTurn(callback: () => void): void;
 }

@@ -37,10 +37,10 @@ export interface Http2Limits {
    */
   readonly resetsBurst: number;
   readonly resetsPerSecond: number;
-  /** PINGs that need an answer, with no requests or data between them (`ping_flood`). */
+  /** PINGs that need a response, with no requests or data between them (`ping_flood`). */
   readonly pingsBurst: number;
   readonly pingsPerSecond: number;
-  /** SETTINGS frames that need an answer (`settings_flood`). */
+  /** SETTINGS frames that need a response (`settings_flood`). */
   readonly settingsBurst: number;
   readonly settingsPerSecond: number;
   /** DATA and header frames that are empty and end nothing (`empty_frame_flood`). */
@@ -73,7 +73,7 @@ export interface Http2Limits {
    * Otherwise a peer that never opens its window would hold the queue forever.
    */
   readonly windowStallTimeoutMs: number;
-  /** How long a peer that has closed its sending half can still receive the answers to its requests. */
+  /** How long a peer that has closed its sending half can still receive the responses to its requests. */
   readonly halfClosedTimeoutMs: number;
   /**
    * How long the peer may take to close the connection after a GOAWAY for an error, so that it can still read the
@@ -115,14 +115,14 @@ export const defaultLimits: Http2Limits = {
   // Legal but useless.
   emptyFramesBurst: 100,
   emptyFramesPerSecond: 10,
-  // A client that reads large answers may send two window updates per DATA frame. Sending data refills the bucket.
+  // A client that reads large responses may send two window updates per DATA frame. Sending data refills the bucket.
   controlFramesBurst: 10_000,
   controlFramesPerSecond: 1000,
   // Four DATA frames, enough to keep the transport busy while the writer wakes up.
   streamQueueBytesMax: 64 * kib,
   // Sixty-four answers of etcd's largest default message at once.
   connectionQueueBytesMax: 128 * mib,
-  // About ten thousand small answers.
+  // About ten thousand small responses.
   outputBytesMax: mib,
   // Several round trips on a bad link.
   handshakeTimeoutMs: 10_000,

@@ -15,8 +15,8 @@ export function outcome(client: RawClient, ...parts: readonly Uint8Array[]): str
     const over = client.connection.closed && client.transport.ended;
     return `connection: ${codes.map(errorCodeName).join(', ')}${over ? '' : ' without an end'}`;
   }
-  const answers = client.exchange(frame(FrameType.Ping, 0, 0, 'are you?'));
-  const alive = answers.some((answer) => answer.type === FrameType.Ping && answer.flags === Flag.Ack);
+  const responses = client.exchange(frame(FrameType.Ping, 0, 0, 'are you?'));
+  const alive = responses.some((response) => response.type === FrameType.Ping && response.flags === Flag.Ack);
   if (!alive) return 'connection: silent';
   const reset = resets(frames).map(([streamId, code]) => `stream ${streamId}: ${errorCodeName(code)}`);
   return reset.length > 0 ? reset.join(', ') : 'accepted';

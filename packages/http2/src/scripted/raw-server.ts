@@ -108,8 +108,9 @@ export class RawServer {
     const frames = this.exchange(...parts);
     const codes = goAwayCodes(frames);
     if (codes.length > 0) return `connection: ${codes.map(errorCodeName).join(', ')}`;
-    const answers = this.exchange(frame(FrameType.Ping, 0, 0, 'are you?'));
-    if (!answers.some(({ type, flags }) => type === FrameType.Ping && flags === Flag.Ack)) return 'connection: silent';
+    const responses = this.exchange(frame(FrameType.Ping, 0, 0, 'are you?'));
+    if (!responses.some(({ type, flags }) => type === FrameType.Ping && flags === Flag.Ack))
+      return 'connection: silent';
     const reset = resets(frames).map(([streamId, code]) => `stream ${streamId}: ${errorCodeName(code)}`);
     return reset.length > 0 ? reset.join(', ') : 'accepted';
   }

@@ -15,18 +15,18 @@ import { SocketTransport } from './socket-transport.ts';
 const echo: ServerHandler = {
   onStream(stream, _headers, endStream) {
     const parts: Uint8Array[] = [];
-    const answer = () => {
+    const respond = () => {
       stream.respond([[':status', '200']], false);
       stream.sendData(parts, true);
     };
-    if (endStream) answer();
+    if (endStream) respond();
     return {
       onData(_stream, bytes, end) {
         parts.push(bytes);
         stream.consumed(bytes.length);
-        if (end) answer();
+        if (end) respond();
       },
-      onTrailers: answer,
+      onTrailers: respond,
       onReset: () => {},
       onWritable: () => {},
     };
@@ -72,8 +72,8 @@ it('carries large bodies over TLS, with ALPN', async () => {
   const client = new Http2ClientConnection(new SocketTransport(socket));
   onTestFinished(() => client.destroy());
   const bodies = [randomBytes(10), randomBytes(3_000_000), randomBytes(200_000)];
-  const answers = await Promise.all(bodies.map((body) => exchange(client, body)));
-  expect(answers.map((answer, index) => answer.equals(bodies[index] as Buffer))).toEqual([true, true, true]);
+  const responses = await Promise.all(bodies.map((body) => exchange(client, body)));
+  expect(responses.map((response, index) => response.equals(bodies[index] as Buffer))).toEqual([true, true, true]);
   await client.shutdown();
   expect(socket.destroyed).toBe(true);
 });
@@ -144,7 +144,7 @@ it('stops reading from a client that does not read its answers, and keeps what i
   const socket = connect(21_204, '127.0.0.1');
   onTestFinished(() => void socket.destroy());
   socket.pause();
-  // The windows are large, so only the transport holds back the answers.
+  // The windows are large, so only the transport holds back the responses.
   socket.write(Buffer.concat([clientPreface, settingsFrame([4, 2 ** 31 - 1]), windowUpdate(0, 2 ** 31 - 65_536)]));
   let id = 1;
   let stuck = false;

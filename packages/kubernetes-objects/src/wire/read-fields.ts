@@ -69,7 +69,7 @@ export function bytesOf(fields: readonly WireField[], number: number): Uint8Arra
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
-/** Bytes that are not UTF-8 become replacement characters, as in the API server's answers. */
+/** Bytes that are not UTF-8 become replacement characters, as in the API server's responses. */
 export function textOf(bytes: Uint8Array): string {
   return decoder.decode(bytes);
 }

@@ -23,7 +23,7 @@ import type { MemberSettings } from './member-settings.ts';
 const scrubBytesPerSecond = 1024 * 1024;
 
 /** For a repair: time for a member to show that it responds, before it is asked to hash its keys, in milliseconds. */
-const answerMsMax = 5_000;
+const responseMsMax = 5_000;
 
 /** The size in bytes that is assumed of a database without a quota. */
 const databaseBytesMax = 64 * 1024 ** 3;
@@ -157,14 +157,14 @@ function repairOptions({ settings, machine, network: { peers }, cause }: Start):
     freeBytes: () => machine.freeBytes(dataLayout(settings.dataDirectory).snapDirectory),
     isMounted: () => machine.mounts.isMounted(settings.dataDirectory),
     fetchDatabase: (...request) => peers.fetchDatabase(...request),
-    membersOf: async (urls) => (await viewOf(peers, urls, answerMsMax)).members,
+    membersOf: async (urls) => (await viewOf(peers, urls, responseMsMax)).members,
     async hashOf(urls, request, revision, signal) {
       signal.throwIfAborted();
       // Its own database may be lost, so the quota stands for the size of the others'.
       const timeoutMs = hashMsMax(Math.min(settings.quotaBytes, databaseBytesMax), patientHashMs);
       const ask = async () => {
-        await peers.view(urls, answerMsMax);
-        if (await peers.etcd?.runsEtcd(urls, answerMsMax)) throw new RunsEtcdError();
+        await peers.view(urls, responseMsMax);
+        if (await peers.etcd?.runsEtcd(urls, responseMsMax)) throw new RunsEtcdError();
         return peers.hashOf(urls, request, revision, timeoutMs);
       };
       return unlessAborted(ask(), signal);

@@ -183,7 +183,7 @@ function corruptionChecks({ settings, machine, network }: Start, opened: OpenedM
         () => false,
       ),
     ranges: {
-      canAnswer: (id) => isReachable(id) && runsQuorate(id),
+      canRespond: (id) => isReachable(id) && runsQuorate(id),
       hashOf: (urls, question, timeoutMs = rangeTimeoutMs) =>
         network.peers.hashOf(urls, askerOf(opened), question, timeoutMs),
     },

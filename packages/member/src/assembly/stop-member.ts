@@ -17,13 +17,13 @@ export function stopMsMaxOf(electionMs: number): number {
 export async function stopMember(member: Member, network: Network, flush?: () => unknown): Promise<void> {
   const { lifecycle, leadership, requestTimeoutMs } = member;
   // The request timeout outlasts a failover.
-  const canAnswer = lifecycle.isAt('serving') && !member.hasFailed && leadership.leaderlessMs < requestTimeoutMs;
+  const canRespond = lifecycle.isAt('serving') && !member.hasFailed && leadership.leaderlessMs < requestTimeoutMs;
   lifecycle.advance('stopping');
   network.onStopping?.();
   member.declareUnfitToLead('the member stops');
   // Leadership is transferred first, so that the cluster continues while this member finishes its clients' calls.
   await member.handOver();
-  await network.drainClients(canAnswer ? requestTimeoutMs : shortGraceMs);
+  await network.drainClients(canRespond ? requestTimeoutMs : shortGraceMs);
   // A member that has failed may be in the middle of an entry.
   if (!member.hasFailed) await flush?.();
   await member.stop().finally(() => network.close());

@@ -41,7 +41,7 @@ class GuardedCluster extends TestCluster {
   }
 
   /**
-   * Sends a request through the log of a member, by default the leader; resolves with the answer that a client would
+   * Sends a request through the log of a member, by default the leader; resolves with the response that a client would
    * get.
    */
   async ask<K extends RequestKind>(

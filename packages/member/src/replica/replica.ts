@@ -213,7 +213,7 @@ export abstract class Replica {
 
   /** Tells the cluster from one that was founded or restored separately. A forced start has none: it keeps the log. */
   get originId(): string | undefined {
-    const { kind, id } = originOf(this.#booted);
+    const { kind, id } = originOf(this.booted);
     return kind === 'forced' ? undefined : id;
   }
 

@@ -2,7 +2,7 @@ import { recoveryAdvice } from '@quorate/ports';
 import { RequestError, type ServerErrorCode } from '@quorate/protocol';
 
 /** Reasons why a member could not fulfil a request, and what the client is told. */
-const answers = {
+const responses = {
   'no-leader': 'no-leader',
   'not-leader': 'not-leader',
   'leader-changed': 'leader-changed',
@@ -36,14 +36,14 @@ const answers = {
   'unknown-method': 'unknown-method',
 } as const satisfies Record<string, ServerErrorCode>;
 
-export type MemberErrorCode = keyof typeof answers;
+export type MemberErrorCode = keyof typeof responses;
 
 /** A request that the member or the cluster refused or could not finish. */
 export class MemberError extends RequestError<MemberErrorCode> {
   override readonly name = 'MemberError';
 
   constructor(code: MemberErrorCode, options?: ErrorOptions & { readonly detail?: string }) {
-    super(code, answers[code], options?.detail, options);
+    super(code, responses[code], options?.detail, options);
   }
 }
 

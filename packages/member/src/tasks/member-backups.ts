@@ -88,7 +88,7 @@ export class MemberBackups {
       confirm: confirmKeys,
       othersStamps() {
         const asked = others().map(({ peerUrls }) => options.stampsOf(peerUrls, peerMsMax));
-        return Promise.all(asked.map((answer) => answer.catch(() => undefined)));
+        return Promise.all(asked.map((response) => response.catch(() => undefined)));
       },
     };
     const requireIntact = () => damage.requireNone();

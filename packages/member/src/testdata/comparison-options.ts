@@ -9,7 +9,7 @@ export function comparisonOptions(cluster: TestCluster): CorruptionChecksOptions
     logger: silentLogger,
     hashOf: async (urls, revision) => cluster.at(urls, false).hashForPeer(revision),
     responds: async () => true,
-    ranges: { canAnswer: () => false, hashOf: () => Promise.reject(new Error('this member hashes no ranges')) },
+    ranges: { canRespond: () => false, hashOf: () => Promise.reject(new Error('this member hashes no ranges')) },
     states: {
       logger: silentLogger,
       isReachable: () => true,

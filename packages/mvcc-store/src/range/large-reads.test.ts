@@ -53,8 +53,8 @@ it('a large range is encoded while it is read, and gives the same answer', async
     const plain = await settle(clock, Promise.resolve(store.rangeSliced(request)));
     const encoded = await settle(clock, Promise.resolve(store.rangeSliced(request, { packs: true })));
     expect(encoded.kvs.length).toBeLessThanOrEqual(250);
-    const answer = Buffer.concat(rangeResponseParts(header, encoded));
-    expect(answer.equals(encodeRangeResponse(header, plain))).toBe(true);
+    const response = Buffer.concat(rangeResponseParts(header, encoded));
+    expect(response.equals(encodeRangeResponse(header, plain))).toBe(true);
   }
 });
 

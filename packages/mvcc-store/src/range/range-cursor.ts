@@ -5,10 +5,10 @@ import type { Account, Slices } from '@quorate/scheduler';
 import { delimitedSize } from '../result/delimited.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
-import { requireSendable } from './answer-size.ts';
 import { isSliceFull, type RangeChunk, type SliceUse } from './range-chunk.ts';
 import { hasFilters, passes } from './range-order.ts';
 import { looksPerRead, rangeSliceBytes, rangeSliceKeys, readVersion } from './range-scan.ts';
+import { requireSendable } from './response-size.ts';
 
 /**
  * Goes through a range in key order twice: first to measure the response, then to read it. Between two slices it

@@ -19,7 +19,7 @@ export const rangeSliceBytes = knob('rangeSliceBytes', 512 * 1024, 200);
 /** Looking up this many keys in the index takes as long as reading one. */
 export const looksPerRead = 10;
 
-/** Sorted versions that are put into the answer per slice. */
+/** Sorted versions that are put into the response per slice. */
 const sortedPerSlice = knob('sortedPerSlice', 1_000, 1);
 
 /** Called with each version of a sorted response in order, and with their number. */
@@ -32,8 +32,8 @@ export type TakeSorted = (kv: Uint8Array, versions: number) => void;
 export class RangeScan {
   /** The revision to read at. */
   readonly revision: number;
-  /** Whether everything that is read becomes part of the answer. */
-  readonly isAnswer: boolean;
+  /** Whether everything that is read becomes part of the response. */
+  readonly isResponse: boolean;
   /** The revision in the response header. */
   readonly currentRevision: number;
   readonly request: RangeRequest;
@@ -53,7 +53,7 @@ export class RangeScan {
   /** Bytes that will be read at least, as far as the index has been asked. */
   #bytesMin = 0;
   #packed: PackedVersions | undefined;
-  /** What has been read, if the answer's order is not that of the keys. */
+  /** What has been read, if the response's order is not that of the keys. */
   #sortable: SortableVersions | undefined;
   /** The result, if the index was enough to find it. */
   #found: RangeResult | undefined;
@@ -78,7 +78,7 @@ export class RangeScan {
     this.#readsValues = !request.keysOnly || request.sortTarget === SortTarget.Value;
     this.#fetchMax = request.limit > 0 && !needsAll(request) ? request.limit + 1 : Number.POSITIVE_INFINITY;
     this.#sortable = isReordered(request) ? new SortableVersions(request) : undefined;
-    this.isAnswer = !hasFilters(request) && !request.keysOnly && (request.limit <= 0 || !needsAll(request));
+    this.isResponse = !hasFilters(request) && !request.keysOnly && (request.limit <= 0 || !needsAll(request));
   }
 
   /**
@@ -99,7 +99,7 @@ export class RangeScan {
     this.#sortable = undefined;
   }
 
-  /** Encodes what has been read for the answer, unless some of it is beyond the limit. */
+  /** Encodes what has been read for the response, unless some of it is beyond the limit. */
   pack(): void {
     if (this.#kvs.length > 0 && !this.#reachedLimit) this.#packAll();
   }
@@ -215,7 +215,7 @@ export class RangeScan {
     return allAtOnce(this.resultInSlices());
   }
 
-  /** Sorts in slices; the generator returns the result. With `packs`, encodes long ones for the answer. */
+  /** Sorts in slices; the generator returns the result. With `packs`, encodes long ones for the response. */
   *resultInSlices(packs = false, take?: TakeSorted): Computation<RangeResult> {
     if (this.#found) return this.#found;
     const { limit } = this.request;

@@ -1,16 +1,16 @@
 import type { HeldBytes, Slices } from '@quorate/scheduler';
 import type { RangeResult } from '../result/results.ts';
-import { hold, requireSendable } from './answer-size.ts';
 import { type RangeScan, rangeSliceBytes, rangeSliceKeys, type TakeSorted } from './range-scan.ts';
+import { hold, requireSendable } from './response-size.ts';
 
 /** What sorting takes for each key besides its bytes: its row, its rank and its position, and room for them to grow. */
 const sortBytesPerKey = 64;
 
 /** What becomes of the result of a long range. */
 export interface ResultUse {
-  /** Whether to encode it for the answer as it is read, so that it does not keep the database's pages in memory. */
+  /** Whether to encode it for the response as it is read, so that it does not keep the database's pages in memory. */
   readonly packs: boolean;
-  /** Whether the answer will be a second copy of it. */
+  /** Whether the response will be a second copy of it. */
   readonly isCopied: boolean;
   /** Gets the versions of a sorted range, which the result then lacks. */
   readonly take?: TakeSorted;
@@ -33,7 +33,7 @@ export function* scanUpTo(
   { packs, isCopied, take }: ResultUse,
 ): Slices<RangeResult | undefined> {
   let countedBytes = 0;
-  const copies = scan.isAnswer && (scan.isSorted || isCopied) ? 2 : 1;
+  const copies = scan.isResponse && (scan.isSorted || isCopied) ? 2 : 1;
   for (let isRead = false, isFirst = true; ; isFirst = false) {
     if (Number.isFinite(bytesMax) && scan.mayExceed(bytesMax)) {
       scan.discard();
@@ -51,10 +51,10 @@ export function* scanUpTo(
     const fetched = scan.fetch(rangeSliceKeys.max, held.account);
     if (fetched) yield fetched;
     isRead = scan.step(rangeSliceKeys.max, rangeSliceBytes.max);
-    if (scan.isAnswer) requireSendable(scan.bytesRead);
+    if (scan.isResponse) requireSendable(scan.bytesRead);
   }
   const result = yield* scan.resultInSlices(packs, take);
   const packedBytes = result.packed?.byteLength ?? 0;
-  if (!scan.isAnswer) requireSendable(result.kvs.reduce((bytes, kv) => bytes + kv.length, packedBytes));
+  if (!scan.isResponse) requireSendable(result.kvs.reduce((bytes, kv) => bytes + kv.length, packedBytes));
   return result;
 }

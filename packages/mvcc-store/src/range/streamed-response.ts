@@ -1,15 +1,15 @@
 import { assert, type Clock, type Timer } from '@quorate/ports';
 import { type Account, type HeldBytes, type Holding, limits, type Sharing, type Slices } from '@quorate/scheduler';
 import { blockBytes, ChunkWriter } from '../result/chunk-writer.ts';
-import { type AnswerHeader, encodeRangeResponse, encodeTxnResponse, rangeFrame } from '../result/encode-response.ts';
+import { encodeRangeResponse, encodeTxnResponse, type ReplyHeader, rangeFrame } from '../result/encode-response.ts';
 import type { StreamedResult } from '../result/results.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { StoreError } from '../store-error.ts';
-import { requireSendable } from './answer-size.ts';
 import { isSliceFull, RangeChunk } from './range-chunk.ts';
 import { pause, RangeCursor } from './range-cursor.ts';
 import { isInKeyOrder } from './range-order.ts';
 import { type RangeScan, rangeSliceBytes } from './range-scan.ts';
+import { requireSendable } from './response-size.ts';
 import { SortedCursor } from './sorted-cursor.ts';
 
 type Cursor = RangeCursor | SortedCursor;
@@ -27,7 +27,7 @@ const cutOffs = {
 
 /** What a streamed response needs from its store and its request. */
 export interface StreamContext {
-  readonly header: AnswerHeader;
+  readonly header: ReplyHeader;
   readonly account: Account;
   readonly sharing: Sharing;
   readonly clock: Clock;
@@ -119,7 +119,7 @@ export class StreamedResponse implements StreamedResult {
     this.#chunks = context.sharing.streams.open(context.account, this.#chunkBytesMax + this.#largestBytes);
     this.#state = state;
     this.#unpin = state.pins.pin(this.#revision, this.#onAwaited);
-    this.#holding = context.sharing.answers.holdingOf(context.account);
+    this.#holding = context.sharing.responses.holdingOf(context.account);
     for (const cursor of cursors) if (cursor instanceof SortedCursor) this.#holding.add(cursor.heldBytes);
   }
 

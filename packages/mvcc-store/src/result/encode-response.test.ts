@@ -9,14 +9,14 @@ import {
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
-  deleteRangeAnswer,
+  deleteRangeResponse,
   encodeDeleteRangeResponse,
   encodePutResponse,
   encodeRangeResponse,
   encodeTxnResponse,
   rangeResponseParts,
   responseSize,
-  txnAnswer,
+  txnPrintout,
 } from './encode-response.ts';
 import type { OperationResult, TxnResult } from './results.ts';
 
@@ -111,16 +111,16 @@ it('txns in txns too', () => {
 it('large answers of txns and deletions are the same bytes in small parts', () => {
   const kvs = [100, 20_000].map((bytes) => KeyValue.encode(KeyValue.create({ value: new Uint8Array(bytes) })));
   const remove = { revision: 5, deleted: 60, prevKvs: Array(30).fill(kvs).flat() };
-  const expectParts = (answer: Uint8Array | Uint8Array[], whole: Uint8Array) => {
-    const parts = [answer].flat();
+  const expectParts = (response: Uint8Array | Uint8Array[], whole: Uint8Array) => {
+    const parts = [response].flat();
     expect(Math.max(...parts.map(({ length }) => length))).toBeLessThan(whole.length / 2);
     expect(Buffer.compare(Buffer.concat(parts), whole)).toBe(0);
   };
-  expectParts(deleteRangeAnswer(header, remove), encodeDeleteRangeResponse(header, remove));
+  expectParts(deleteRangeResponse(header, remove), encodeDeleteRangeResponse(header, remove));
   fc.assert(
     fc.property(txn, (small) => {
       const result = { ...small, responses: [...small.responses, { case: 'deleteRange' as const, value: remove }] };
-      expectParts(txnAnswer(header, result), encodeTxnResponse(header, result));
+      expectParts(txnPrintout(header, result), encodeTxnResponse(header, result));
     }),
   );
 });

@@ -2,14 +2,14 @@ import { knob } from '@quorate/ports';
 import { ResponseHeader } from '@quorate/protocol';
 import { varintSize, writeVarint } from '@quorate/protocol/wire';
 import { allAtOnce, type Computation } from '@quorate/scheduler';
-import { allocateAnswer } from './allocate-answer.ts';
+import { allocateResponse } from './allocate-response.ts';
 import { delimitedParts, delimitedSize, writeDelimited } from './delimited.ts';
 import { PackedVersions } from './packed-versions.ts';
 import type { DeleteRangeResult, OperationResult, PutResult, RangeResult, TxnResult } from './results.ts';
 import { versionsSize } from './versions-size.ts';
 
 /** The response header without its revision, which comes from the result. */
-export type AnswerHeader = Pick<ResponseHeader, 'clusterId' | 'memberId' | 'raftTerm'>;
+export type ReplyHeader = Pick<ResponseHeader, 'clusterId' | 'memberId' | 'raftTerm'>;
 
 // Tags of the response messages: field number and wire type.
 const headerTag = 0x0a;
@@ -24,31 +24,31 @@ const responsesTag = 0x1a;
 /** Tags of ResponseOp, which wraps the response to one operation of a txn. */
 const operationTags = { range: 0x0a, put: 0x12, deleteRange: 0x1a, txn: 0x22 } as const;
 
-/** Bytes copied per slice, and the size of an answer's parts. */
+/** Bytes copied per slice, and the size of a response's parts. */
 const encodedSliceBytes = knob('encodedSliceBytes', 256 * 1024, 100);
 
 /** An encoded RangeResponse, in one array. For results of many megabytes see {@link rangeResponseParts}. */
-export function encodeRangeResponse(header: AnswerHeader, result: RangeResult): Uint8Array {
+export function encodeRangeResponse(header: ReplyHeader, result: RangeResult): Uint8Array {
   const full = headerOf(header, result.revision);
-  const out = allocateAnswer(rangeSize(full, result));
+  const out = allocateResponse(rangeSize(full, result));
   writeRange(out, 0, full, result);
   return out;
 }
 
 /** An encoded RangeResponse as consecutive parts, which avoids copying large values. */
-export function rangeResponseParts(header: AnswerHeader, result: RangeResult): Uint8Array[] {
+export function rangeResponseParts(header: ReplyHeader, result: RangeResult): Uint8Array[] {
   return allAtOnce(rangeResponseInSlices(header, result));
 }
 
 /** The same in slices, for results that take many milliseconds. */
-export function* rangeResponseInSlices(header: AnswerHeader, result: RangeResult): Computation<Uint8Array[]> {
+export function* rangeResponseInSlices(header: ReplyHeader, result: RangeResult): Computation<Uint8Array[]> {
   const { kvs, revision, packed = new PackedVersions() } = result;
   for (let at = 0; at < kvs.length; ) {
     at = packed.push(kvs, at, encodedSliceBytes.max);
     yield;
   }
   const start = encodeRangeResponse(header, { kvs: [], more: false, count: 0, revision });
-  const end = allocateAnswer(rangeEndSize(result));
+  const end = allocateResponse(rangeEndSize(result));
   writeRangeEnd(end, 0, result);
   return [start, ...packed.parts, end];
 }
@@ -58,7 +58,7 @@ export function* rangeResponseInSlices(header: AnswerHeader, result: RangeResult
  * the response is one of those in a TxnResponse, and `start` includes their tags and lengths.
  */
 export function rangeFrame(
-  header: AnswerHeader | undefined,
+  header: ReplyHeader | undefined,
   result: RangeResult,
   versionBytes: number,
 ): { readonly start: Uint8Array; readonly end: Uint8Array } {
@@ -78,27 +78,27 @@ export function rangeFrame(
   return { start, end };
 }
 
-export function encodePutResponse(header: AnswerHeader, result: PutResult): Uint8Array {
+export function encodePutResponse(header: ReplyHeader, result: PutResult): Uint8Array {
   const full = headerOf(header, result.revision);
-  const out = allocateAnswer(putSize(full, result));
+  const out = allocateResponse(putSize(full, result));
   writePut(out, 0, full, result);
   return out;
 }
 
-export function encodeDeleteRangeResponse(header: AnswerHeader, result: DeleteRangeResult): Uint8Array {
+export function encodeDeleteRangeResponse(header: ReplyHeader, result: DeleteRangeResult): Uint8Array {
   const full = headerOf(header, result.revision);
   return wholeDeleteRange(full, result, deleteRangeSize(full, result));
 }
 
 /** An encoded TxnResponse. Headers of inner responses carry only the revision; that of a nested txn is empty. */
-export function encodeTxnResponse(header: AnswerHeader, result: TxnResult): Uint8Array {
+export function encodeTxnResponse(header: ReplyHeader, result: TxnResult): Uint8Array {
   const full = headerOf(header, result.revision);
   const sizes: number[] = [];
   return wholeTxn(full, result, txnSize(full, result, sizes), sizes);
 }
 
 /** The same as {@link encodeDeleteRangeResponse}, but in consecutive parts if it is large. */
-export function deleteRangeAnswer(header: AnswerHeader, result: DeleteRangeResult): Uint8Array | Uint8Array[] {
+export function deleteRangeResponse(header: ReplyHeader, result: DeleteRangeResult): Uint8Array | Uint8Array[] {
   const full = headerOf(header, result.revision);
   const size = deleteRangeSize(full, result);
   return size > encodedSliceBytes.max
@@ -107,7 +107,7 @@ export function deleteRangeAnswer(header: AnswerHeader, result: DeleteRangeResul
 }
 
 /** The same as {@link encodeTxnResponse}, but in consecutive parts if it is large. */
-export function txnAnswer(header: AnswerHeader, result: TxnResult): Uint8Array | Uint8Array[] {
+export function txnPrintout(header: ReplyHeader, result: TxnResult): Uint8Array | Uint8Array[] {
   const full = headerOf(header, result.revision);
   const sizes: number[] = [];
   const size = txnSize(full, result, sizes);
@@ -115,8 +115,8 @@ export function txnAnswer(header: AnswerHeader, result: TxnResult): Uint8Array |
 }
 
 /** The parts of either answer in slices; undefined if it is so small that it needs none. */
-export function largeAnswerInSlices(
-  header: AnswerHeader,
+export function largeResponseInSlices(
+  header: ReplyHeader,
   result: PutResult | DeleteRangeResult | TxnResult,
 ): Computation<Uint8Array[]> | undefined {
   if ('responses' in result)
@@ -151,13 +151,13 @@ export function responseSize(response: OperationResult): number {
 }
 
 function wholeDeleteRange(header: ResponseHeader, result: DeleteRangeResult, size: number): Uint8Array {
-  const out = allocateAnswer(size);
+  const out = allocateResponse(size);
   writeDeleteRange(out, 0, header, result);
   return out;
 }
 
 function wholeTxn(header: ResponseHeader, result: TxnResult, size: number, sizes: readonly number[]): Uint8Array {
-  const out = allocateAnswer(size);
+  const out = allocateResponse(size);
   writeTxn(out, 0, header, result, { sizes, next: 0 });
   return out;
 }
@@ -193,7 +193,7 @@ function* deleteRangeParts(header: ResponseHeader, result: DeleteRangeResult): C
   return [encodeDeleteRangeResponse(header, { ...result, prevKvs: [] }), ...packed.parts];
 }
 
-function headerOf({ clusterId, memberId, raftTerm }: AnswerHeader, revision: number): ResponseHeader {
+function headerOf({ clusterId, memberId, raftTerm }: ReplyHeader, revision: number): ResponseHeader {
   return { clusterId, memberId, revision, raftTerm };
 }
 

@@ -1,6 +1,6 @@
 import { knob } from '@quorate/ports';
 import { varintSize, writeVarint } from '@quorate/protocol/wire';
-import { allocateAnswer } from './allocate-answer.ts';
+import { allocateResponse } from './allocate-response.ts';
 import { delimitedSize, writeDelimited } from './delimited.ts';
 
 export const rangeKvsTag = 0x12;
@@ -39,7 +39,7 @@ export class PackedVersions {
     let to = from;
     let bytes = 0;
     while (to < kvs.length && bytes < bytesMax) bytes += copiedBytes(kvs[to++] as Uint8Array);
-    const out = allocateAnswer(bytes);
+    const out = allocateResponse(bytes);
     let start = 0;
     let at = 0;
     for (let index = from; index < to; index++) {
@@ -59,7 +59,7 @@ export class PackedVersions {
   }
 }
 
-/** What a KeyValue takes in an answer, except for a large one itself. */
+/** What a KeyValue takes in a response, except for a large one itself. */
 function copiedBytes({ length }: Uint8Array): number {
   return length < copiedVersionBytes.max ? delimitedSize(length) : 1 + varintSize(length);
 }

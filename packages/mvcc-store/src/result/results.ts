@@ -16,7 +16,7 @@ export interface RangeResult {
    * revision.
    */
   readonly revision: number;
-  /** The versions before `kvs`, encoded for the answer, if the caller wants them so and there are many. */
+  /** The versions before `kvs`, encoded for the response, if the caller wants them so and there are many. */
   readonly packed?: PackedVersions;
 }
 

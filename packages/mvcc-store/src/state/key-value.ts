@@ -1,6 +1,6 @@
 import { emptyBytes, KeyValue } from '@quorate/protocol';
 import { slabAllocator } from '@quorate/protocol/wire';
-import { allocateAnswer } from '../result/allocate-answer.ts';
+import { allocateResponse } from '../result/allocate-response.ts';
 
 /** Reused for every encoding, to avoid allocations. */
 const scratch: KeyValue = KeyValue.create();
@@ -12,7 +12,7 @@ export interface Allocator {
 
 const ownMemory: Allocator = { allocate: (length) => new Uint8Array(length) };
 
-const responseMemory: Allocator = { allocate: allocateAnswer };
+const responseMemory: Allocator = { allocate: allocateResponse };
 
 let transient = new Uint8Array(0);
 const transientMemory: Allocator = {

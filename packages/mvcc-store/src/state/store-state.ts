@@ -4,7 +4,7 @@ import type { Backend } from '../backend/backend.ts';
 import type { WrittenSums } from '../hash/written-sums.ts';
 import { RecordCounts } from '../history/record-counts.ts';
 import { RecordReader, undecodable } from '../history/record-reader.ts';
-import { withoutPage } from '../result/allocate-answer.ts';
+import { withoutPage } from '../result/allocate-response.ts';
 import { StoreError } from '../store-error.ts';
 import { keyBytes, keyText } from '../tree-index/key-text.ts';
 import type { TreeIndex } from '../tree-index/tree-index.ts';

@@ -12,7 +12,7 @@ import { rangeInSlices, rangeNow, scanOrStream } from '../range/range.ts';
 import { scanInSlices } from '../range/scan-in-slices.ts';
 import type { StreamContext } from '../range/streamed-response.ts';
 import { RestoredKeys } from '../restore/restored-keys.ts';
-import type { AnswerHeader } from '../result/encode-response.ts';
+import type { ReplyHeader } from '../result/encode-response.ts';
 import type {
   DeleteRangeResult,
   HashKvResult,
@@ -50,7 +50,7 @@ export interface StreamOptions extends ReadOptions {
    * With a header, results are packed, and a large one is only measured. The result is then the encoded response, which
    * the caller reads in chunks and must close.
    */
-  readonly header: AnswerHeader | undefined;
+  readonly header: ReplyHeader | undefined;
 }
 
 type Streamable<Result> = Result | StreamedResult | Promise<Result | StreamedResult>;
@@ -145,7 +145,7 @@ export class Store {
     );
   }
 
-  #streamContext(header: AnswerHeader, account: Account): StreamContext {
+  #streamContext(header: ReplyHeader, account: Account): StreamContext {
     const currentState = () => (this.#isClosed ? undefined : this.#state);
     return { header, account, sharing: this.sharing, clock: this.#options.clock, currentState };
   }

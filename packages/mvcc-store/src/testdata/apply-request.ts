@@ -26,14 +26,14 @@ export const anybody = { clusterId: 0n, memberId: 0n, raftTerm: 0 };
 /** Sends a request to a store and returns the decoded response, or the error's text. */
 export async function applyRequest(test: TestStore, request: StoreRequest): Promise<unknown> {
   try {
-    return await answer(test, request);
+    return await respond(test, request);
   } catch (error) {
     if (error instanceof StoreError) return { error: error.message };
     throw error;
   }
 }
 
-async function answer({ store, clock, leases }: TestStore, request: StoreRequest): Promise<unknown> {
+async function respond({ store, clock, leases }: TestStore, request: StoreRequest): Promise<unknown> {
   switch (request.kind) {
     case 'range': {
       const result = await settle(clock, Promise.resolve(store.rangeSliced(request.request)));

@@ -7,7 +7,7 @@ import {
 } from '@quorate/protocol';
 import { withoutIdentity, withoutKeysOnlyLeases, withoutKeysOnlyLeasesIn } from './apply-request.ts';
 import type { StoreRequest } from './random-requests.ts';
-import type { EtcdAnswer, RealEtcd } from './real-etcd.ts';
+import type { EtcdResponse, RealEtcd } from './real-etcd.ts';
 
 const kv = services['etcdserverpb.KV'];
 const lease = services['etcdserverpb.Lease'];
@@ -56,7 +56,7 @@ export async function askEtcd(etcd: RealEtcd, asked: StoreRequest): Promise<Comp
   }
 }
 
-function map<T, U extends object>(answer: EtcdAnswer<T>, convert: (value: T) => U): ComparableResponse {
-  return 'error' in answer ? answer : convert(answer.value);
+function map<T, U extends object>(response: EtcdResponse<T>, convert: (value: T) => U): ComparableResponse {
+  return 'error' in response ? response : convert(response.value);
 }
 

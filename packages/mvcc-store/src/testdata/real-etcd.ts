@@ -3,7 +3,7 @@ import type { MethodDescriptor } from '@quorate/protocol';
 import { MemberProcess } from '../../../../tools/e2e/src/process/member-process.ts';
 
 /** etcd's response, or the error. */
-export type EtcdAnswer<T> = { readonly value: T } | { readonly error: string };
+export type EtcdResponse<T> = { readonly value: T } | { readonly error: string };
 
 /** A single member of etcd 3.5, whose responses are recorded. */
 export class RealEtcd {
@@ -29,7 +29,7 @@ export class RealEtcd {
   call<Request, Response>(
     method: MethodDescriptor<Request, Response>,
     request: Request,
-  ): Promise<EtcdAnswer<Response>> {
+  ): Promise<EtcdResponse<Response>> {
     const body = method.request.encode(request);
     const message = Buffer.alloc(5 + body.length);
     message.writeUInt32BE(body.length, 1);

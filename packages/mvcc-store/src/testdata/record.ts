@@ -6,7 +6,7 @@ import { RealEtcd } from './real-etcd.ts';
 import { digest, recordedCount, recordedRequests } from './recorded.ts';
 import { openTestStore } from './test-store.ts';
 
-// Records the responses of the real etcd, with which `recorded-answers.test.ts` compares our store's. Requests are
+// Records the responses of the real etcd, with which `recorded-responses.test.ts` compares our store's. Requests are
 // skipped (`-`) if etcd's API layer rejects them, or if etcd 3.5 reports their errors in a different order than 3.7.
 // Our store handles the requests too, because the generator needs its revision.
 const etcd = await RealEtcd.start();
@@ -20,8 +20,8 @@ for (let count = 0; count < recordedCount; count++) {
     digests.push('-');
     continue;
   }
-  const answer = (await applyRequest(ours, request)) as { error?: string };
-  digests.push(request.kind === 'txn' && answer.error !== undefined ? '-' : digest(theirs));
+  const response = (await applyRequest(ours, request)) as { error?: string };
+  digests.push(request.kind === 'txn' && response.error !== undefined ? '-' : digest(theirs));
 }
 await etcd.stop();
 const lines = Array.from({ length: Math.ceil(digests.length / 12) }, (_, i) => digests.slice(i * 12, i * 12 + 12).join(' '));

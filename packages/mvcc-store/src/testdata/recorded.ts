@@ -11,12 +11,12 @@ export function recordedRequests(): RandomRequests {
 }
 
 /** A hash of a response, as eight hexadecimal digits. */
-export function digest(answer: unknown): string {
-  return createHash('sha256').update(canonical(answer)).digest('hex').slice(0, 8);
+export function digest(response: unknown): string {
+  return createHash('sha256').update(canonical(response)).digest('hex').slice(0, 8);
 }
 
-function canonical(answer: unknown): string {
-  return JSON.stringify(answer, (_, value: unknown) => {
+function canonical(response: unknown): string {
+  return JSON.stringify(response, (_, value: unknown) => {
     if (typeof value === 'bigint') return `${value}n`;
     if (value instanceof Uint8Array) return Buffer.from(value).toString('hex');
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;

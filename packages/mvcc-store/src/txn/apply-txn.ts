@@ -1,9 +1,9 @@
 import { assert } from '@quorate/ports';
 import type { Compare, RangeRequest, RequestOp, TxnRequest } from '@quorate/protocol';
 import type { HeldBytes, Slices } from '@quorate/scheduler';
-import { requireSendable } from '../range/answer-size.ts';
 import { isStreamable } from '../range/range-order.ts';
 import { RangeScan, rangeSliceBytes, rangeSliceKeys, requireKnownOrder } from '../range/range-scan.ts';
+import { requireSendable } from '../range/response-size.ts';
 import { scanUpTo } from '../range/scan-in-slices.ts';
 import { type StreamContext, StreamedResponse } from '../range/streamed-response.ts';
 import type { OperationResult, RangeResult, TxnResult } from '../result/results.ts';
@@ -135,7 +135,7 @@ export function* readTxn(
       slice.bytes += scan.bytesRead;
       for (const kv of value.kvs) bytes += kv.length;
       bytes += value.packed?.byteLength ?? 0;
-      // All of it is in memory until the answer is complete.
+      // All of it is in memory until the response is complete.
       requireSendable(bytes);
       responses.push({ case: 'range', value });
     }

@@ -7,9 +7,9 @@ import {
   type TxnRequest,
 } from '@quorate/protocol';
 import type { Computation } from '@quorate/scheduler';
-import { type AnswerRoom, costOfAnswer, keysReadMax } from '../range/answer-size.ts';
 import { isReordered, needsAll } from '../range/range-order.ts';
 import { requireKnownOrder } from '../range/range-scan.ts';
+import { costOfResponse, keysReadMax, type ResponseRoom } from '../range/response-size.ts';
 import type { StoreState } from '../state/store-state.ts';
 import type { WorkSlice } from '../state/work-slice.ts';
 import { StoreError } from '../store-error.ts';
@@ -31,7 +31,7 @@ const bytesPerRead = 2 * 1024;
 /**
  * Limits what a txn reads: its comparisons, and its operations if it writes. Without a limit, a single txn
  * with a hundred reads of all keys would hold up all other writes for minutes, or fill the members' memory.
- * Returns the time that the reads take, as a number of keys. With `memory`, the cost of the answer if that is more.
+ * Returns the time that the reads take, as a number of keys. With `memory`, the cost of the response if that is more.
  *
  * @throws StoreError `too-many-operations`, `answer-beyond-memory`, `invalid-sort-option`
  */
@@ -40,12 +40,12 @@ export function* requireFewReads(
   request: TxnRequest,
   writes: boolean,
   slice: WorkSlice,
-  memory?: AnswerRoom,
+  memory?: ResponseRoom,
 ): Computation<number> {
   const budget = new ReadBudget(state);
   yield* budget.charge(request, writes, slice);
   for (const range of budget.ranges) yield* budget.chargeKeys(range, slice);
-  return Math.max(budget.keysSpent, costOfAnswer(budget.answerBytes, memory));
+  return Math.max(budget.keysSpent, costOfResponse(budget.responseBytes, memory));
 }
 
 /** A range whose first `readMax` keys are read. */
@@ -61,7 +61,7 @@ interface ReadRange {
 /** Counts what a txn reads, and stops as soon as it is too much. */
 class ReadBudget {
   /** What the operations of both branches would answer with. */
-  answerBytes = 0;
+  responseBytes = 0;
   /** Ranges whose keys have not been charged for yet. */
   readonly ranges: ReadRange[] = [];
   readonly #state: StoreState;
@@ -152,7 +152,7 @@ class ReadBudget {
   }
 
   #spend(keys: number, bytes = 0, isAnswered = false): void {
-    if (isAnswered) this.answerBytes += bytes;
+    if (isAnswered) this.responseBytes += bytes;
     this.#keysLeft -= keys + bytes / bytesPerRead;
     this.#bytesLeft -= bytes;
     if (this.#keysLeft < 0 || this.#bytesLeft < 0) throw new StoreError('too-many-operations');

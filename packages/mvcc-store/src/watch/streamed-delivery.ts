@@ -76,7 +76,7 @@ export class StreamedDelivery implements StreamedEvents, Keeper {
   evict(): void {
     const { store, clock, account } = this.#context;
     this.#unshare();
-    this.#holding = store.sharing.answers.holdingOf(account);
+    this.#holding = store.sharing.responses.holdingOf(account);
     clock.nextTurn(() => this.#charge());
   }
 

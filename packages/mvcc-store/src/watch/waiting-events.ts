@@ -30,7 +30,7 @@ export class WaitingEvents {
   constructor(sharing: Sharing, clock: Clock) {
     this.#sharing = sharing;
     this.#clock = clock;
-    this.#holding = sharing.answers.holdingOf(this.#account);
+    this.#holding = sharing.responses.holdingOf(this.#account);
   }
 
   get freeBytes(): number {
@@ -82,7 +82,7 @@ export class WaitingEvents {
       if (this.#isDropped) {
         this.#isDropped = false;
         for (const keeper of [...this.#keepers]) keeper.evict();
-        this.#holding = this.#sharing.answers.holdingOf(this.#account);
+        this.#holding = this.#sharing.responses.holdingOf(this.#account);
       }
       this.#isChargeDue = false;
       this.#holding.add(this.#bytes - this.#holding.bytes);

@@ -133,8 +133,8 @@ it('streams that do not read lose what was kept for them, and get it from the hi
   expect(sharing.clients.bytes).toBeGreaterThan(70_000);
   expect(sharing.clients.bytes).toBeLessThanOrEqual(80_000);
   // A response takes the memory.
-  const response = sharing.answers.holdingOf(new Account());
-  sharing.answers.bytesMax = 100_000;
+  const response = sharing.responses.holdingOf(new Account());
+  sharing.responses.bytesMax = 100_000;
   response.add(50_000);
   await clock.runTurns();
   expect([response.bytes, sharing.clients.bytes]).toEqual([50_000, 50_000]);

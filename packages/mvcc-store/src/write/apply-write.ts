@@ -1,6 +1,6 @@
 import type { DeleteRangeRequest, PutRequest } from '@quorate/protocol';
 import type { Slices } from '@quorate/scheduler';
-import { withoutPage } from '../result/allocate-answer.ts';
+import { withoutPage } from '../result/allocate-response.ts';
 import type { DeleteRangeResult, PutResult } from '../result/results.ts';
 import { measureAhead } from '../result/versions-size.ts';
 import type { StoreState } from '../state/store-state.ts';

@@ -1,6 +1,6 @@
 import type { RequestOp } from '@quorate/protocol';
 import type { Computation, Sharing } from '@quorate/scheduler';
-import { requireSendableDeletion } from '../range/answer-size.ts';
+import { requireSendableDeletion } from '../range/response-size.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { WorkSlice } from '../state/work-slice.ts';
 import { requireFewReads } from '../txn/txn-reads.ts';

@@ -32,9 +32,9 @@ it('nobody sees a deletion that takes several turns before it is complete', asyn
   expect(heard).toEqual([12, 10]);
   expect(store.range(range('k', 'l'))).toMatchObject({ count: 0, revision: 12 });
   // A txn compares the latest versions, so it waits.
-  for (const answer of asked) {
-    expect(answer).toBeInstanceOf(Promise);
-    expect(await settle(clock, answer as Promise<unknown>)).toMatchObject({ revision: 12 });
+  for (const response of asked) {
+    expect(response).toBeInstanceOf(Promise);
+    expect(await settle(clock, response as Promise<unknown>)).toMatchObject({ revision: 12 });
   }
 });
 

@@ -11,8 +11,8 @@ export class RequestError<Code extends string = string> extends Error {
   readonly grpcCode: StatusCode;
 
   /** The message is etcd's text for the `answer`, followed by the `detail` if there is one. */
-  constructor(code: Code, answer: ServerErrorCode, detail?: string, options?: ErrorOptions) {
-    const [grpcCode, text] = serverErrors[answer];
+  constructor(code: Code, response: ServerErrorCode, detail?: string, options?: ErrorOptions) {
+    const [grpcCode, text] = serverErrors[response];
     super(detail === undefined ? text : `${text}: ${detail}`, options);
     this.code = code;
     this.grpcCode = grpcCode;

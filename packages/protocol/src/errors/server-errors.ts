@@ -98,7 +98,7 @@ export const knownErrors = {
 /** Everything that a server answers: the errors that clients know, and those that they pass on as text. */
 export const serverErrors = {
   ...knownErrors,
-  // gRPC's own error, which etcd's server gives once the answer is complete.
+  // gRPC's own error, which etcd's server gives once the response is complete.
   'answer-too-large': [ResourceExhausted, 'grpc: trying to send message larger than max (2147483647 bytes)'],
   // etcd has neither of these two: the system ends it instead.
   'answer-beyond-memory': [

@@ -9,7 +9,7 @@ function follower(options = {}, log = [entry(1, 2), entry(3, 3)]): Member {
 }
 
 /** How the member answers a candidate. */
-function answerOf(
+function responseOf(
   one: Member,
   type: typeof MsgVote | typeof MsgPreVote,
   term: number,
@@ -142,24 +142,24 @@ describe('leader election (paper, section 5.2)', () => {
 describe('votes (paper, figure 2)', () => {
   it('go to one candidate a term', () => {
     const one = follower();
-    expect(answerOf(one, MsgVote, 4, 3, 3, 2)).toMatchObject({ reject: false, term: 4 });
-    expect(answerOf(one, MsgVote, 4, 3, 3, 3)).toMatchObject({ reject: true, term: 4 });
-    expect(answerOf(one, MsgVote, 4, 3, 3, 2)).toMatchObject({ reject: false });
-    expect(answerOf(one, MsgVote, 5, 3, 3, 3)).toMatchObject({ reject: false, term: 5 });
+    expect(responseOf(one, MsgVote, 4, 3, 3, 2)).toMatchObject({ reject: false, term: 4 });
+    expect(responseOf(one, MsgVote, 4, 3, 3, 3)).toMatchObject({ reject: true, term: 4 });
+    expect(responseOf(one, MsgVote, 4, 3, 3, 2)).toMatchObject({ reject: false });
+    expect(responseOf(one, MsgVote, 5, 3, 3, 3)).toMatchObject({ reject: false, term: 5 });
   });
 
   it('survive a crash', () => {
     const one = follower();
-    answerOf(one, MsgVote, 4, 3, 3, 2);
+    responseOf(one, MsgVote, 4, 3, 3, 2);
     one.restart();
-    expect(answerOf(one, MsgVote, 4, 3, 3, 3)).toMatchObject({ reject: true });
+    expect(responseOf(one, MsgVote, 4, 3, 3, 3)).toMatchObject({ reject: true });
   });
 
   it('survive a crash also when the term was known before', () => {
     const one = follower();
-    expect(answerOf(one, MsgVote, 3, 3, 3, 2)).toMatchObject({ reject: false });
+    expect(responseOf(one, MsgVote, 3, 3, 3, 2)).toMatchObject({ reject: false });
     one.restart();
-    expect(answerOf(one, MsgVote, 3, 3, 3, 3)).toMatchObject({ reject: true });
+    expect(responseOf(one, MsgVote, 3, 3, 3, 3)).toMatchObject({ reject: true });
   });
 
   it('are sent only after they are stored, also by another thread', () => {
@@ -185,25 +185,25 @@ describe('votes (paper, figure 2)', () => {
     ['a longer log', 3, 4, false],
     ['a higher last term and a shorter log', 4, 1, false],
   ])('consider the log (section 5.4.1): with %s', (_, logTerm, index, reject) => {
-    expect(answerOf(follower(), MsgVote, 5, logTerm, index)).toMatchObject({ reject });
-    expect(answerOf(follower({ preVote: true }), MsgPreVote, 5, logTerm, index)).toMatchObject({ reject });
+    expect(responseOf(follower(), MsgVote, 5, logTerm, index)).toMatchObject({ reject });
+    expect(responseOf(follower({ preVote: true }), MsgPreVote, 5, logTerm, index)).toMatchObject({ reject });
   });
 
   it('are refused in a term whose leader is known', () => {
     const one = follower();
     one.raw.step(message(MsgHeartbeat, 2, 1, { term: 4 }));
-    expect(answerOf(one, MsgVote, 4, 9, 9, 3)).toMatchObject({ reject: true });
+    expect(responseOf(one, MsgVote, 4, 9, 9, 3)).toMatchObject({ reject: true });
   });
 
   it('are also given by learners, which may have been promoted without knowing it', () => {
     const learner = new Member(1, snapshotOf(members([2, 3], [1])), {});
-    expect(answerOf(learner, MsgVote, 1, 1, 1)).toMatchObject({ reject: false });
+    expect(responseOf(learner, MsgVote, 1, 1, 1)).toMatchObject({ reject: false });
   });
 
   it('reset the election timer if given, not if refused', () => {
     const one = follower();
     one.tick(9);
-    answerOf(one, MsgVote, 4, 3, 3);
+    responseOf(one, MsgVote, 4, 3, 3);
     one.tick(9);
     expect(one.raw.basicStatus().role).toBe('follower');
     const other = follower();
@@ -217,7 +217,7 @@ describe('votes (paper, figure 2)', () => {
 describe('pre-vote (thesis, section 9.6)', () => {
   it('changes neither the term nor the vote of any node', () => {
     const one = follower({ preVote: true });
-    expect(answerOf(one, MsgPreVote, 9, 3, 3)).toMatchObject({ type: MsgPreVoteResp, reject: false, term: 9 });
+    expect(responseOf(one, MsgPreVote, 9, 3, 3)).toMatchObject({ type: MsgPreVoteResp, reject: false, term: 9 });
     one.raw.campaign();
     expect(one.raw.basicStatus()).toMatchObject({ role: 'pre-candidate', hardState: { term: 3, vote: 0n } });
   });
@@ -263,7 +263,7 @@ describe('pre-vote (thesis, section 9.6)', () => {
   });
 
   it('of a lower term is answered, so that its node learns the term', () => {
-    expect(answerOf(follower(), MsgPreVote, 2, 9, 9)).toMatchObject({ reject: true, term: 3 });
+    expect(responseOf(follower(), MsgPreVote, 2, 9, 9)).toMatchObject({ reject: true, term: 3 });
   });
 
   it('keeps a node that was cut off from deposing the leader', () => {
@@ -283,7 +283,7 @@ describe('the lease of a leader (thesis, sections 4.2.3 and 6.2)', () => {
     const one = follower({ checkQuorum: true });
     one.raw.step(message(MsgHeartbeat, 2, 1, { term: 3 }));
     one.work();
-    expect(answerOf(one, MsgVote, 9, 9, 9, 3)).toBeUndefined();
+    expect(responseOf(one, MsgVote, 9, 9, 9, 3)).toBeUndefined();
     expect(one.raw.basicStatus().hardState.term).toBe(3);
   });
 
@@ -292,7 +292,7 @@ describe('the lease of a leader (thesis, sections 4.2.3 and 6.2)', () => {
     one.raw.step(message(MsgHeartbeat, 2, 1, { term: 3 }));
     one.tick(10);
     one.work();
-    expect(answerOf(one, MsgVote, 9, 9, 9, 3)).toMatchObject({ reject: false });
+    expect(responseOf(one, MsgVote, 9, 9, 9, 3)).toMatchObject({ reject: false });
   });
 
   it('ends when the follower forgets the leader', () => {
@@ -301,7 +301,7 @@ describe('the lease of a leader (thesis, sections 4.2.3 and 6.2)', () => {
     one.work();
     one.raw.forgetLeader();
     expect(one.raw.basicStatus().leaderId).toBe(0n);
-    expect(answerOf(one, MsgVote, 4, 9, 9, 3)).toMatchObject({ reject: false });
+    expect(responseOf(one, MsgVote, 4, 9, 9, 3)).toMatchObject({ reject: false });
   });
 
   it('is not forgotten if reads depend on it', () => {

@@ -17,8 +17,8 @@ function install(one: Member, index: number, term: number, confState = members([
 describe('a snapshot (paper, figure 13)', () => {
   it('replaces log, commit index and configuration', () => {
     const one = follower();
-    const answer = install(one, 9, 2, members([1, 4], [5]));
-    expect(answer).toMatchObject([{ type: MsgAppResp, index: 9, reject: false }]);
+    const response = install(one, 9, 2, members([1, 4], [5]));
+    expect(response).toMatchObject([{ type: MsgAppResp, index: 9, reject: false }]);
     expect(one.raw.basicStatus()).toMatchObject({ lastIndex: 9, appliedIndex: 9, hardState: { commit: 9 } });
     expect(one.raw.status().confState).toEqual(members([1, 4], [5]));
     expect(one.log()).toEqual([]);

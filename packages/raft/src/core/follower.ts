@@ -31,7 +31,7 @@ export class Follower {
         return;
       case MessageType.MsgHeartbeat:
         this.#hearFrom(message.from);
-        this.#answerHeartbeat(message);
+        this.#respondToHeartbeat(message);
         return;
       case MessageType.MsgSnap:
         this.#hearFrom(message.from);
@@ -55,7 +55,7 @@ export class Follower {
         return;
       case MessageType.MsgReadIndexResp: {
         const [entry] = message.entries;
-        if (entry && message.entries.length === 1) outbox.answerRead(message.index, entry.data);
+        if (entry && message.entries.length === 1) outbox.respondToRead(message.index, entry.data);
         return;
       }
     }
@@ -94,7 +94,7 @@ export class Follower {
     outbox.send(response);
   }
 
-  #answerHeartbeat(message: RaftMessage): void {
+  #respondToHeartbeat(message: RaftMessage): void {
     const { log, outbox } = this.#host;
     log.commitTo(message.commit);
     const response = newMessage(MessageType.MsgHeartbeatResp, message.from);

@@ -18,7 +18,7 @@ function holdHeartbeats(group: Group): RaftMessage[] {
   return held;
 }
 
-function answerTo(heartbeat: RaftMessage): RaftMessage {
+function responseTo(heartbeat: RaftMessage): RaftMessage {
   const { to, from, term, context } = heartbeat;
   return message(MsgHeartbeatResp, Number(to), Number(from), { term, context });
 }
@@ -108,10 +108,10 @@ describe('linearizable reads (thesis, section 6.4)', () => {
     one.work();
     one.raw.readIndex(bytes('x'));
     const heartbeats = one.work().filter(({ type }) => type === MsgHeartbeat);
-    for (const heartbeat of heartbeats.filter(({ to }) => to > 3n)) one.raw.step(answerTo(heartbeat));
+    for (const heartbeat of heartbeats.filter(({ to }) => to > 3n)) one.raw.step(responseTo(heartbeat));
     one.work();
     expect(contexts(one)).toEqual([]);
-    one.raw.step(answerTo(heartbeats[0] as RaftMessage));
+    one.raw.step(responseTo(heartbeats[0] as RaftMessage));
     one.work();
     expect(contexts(one)).toEqual(['x@2']);
   });
@@ -130,7 +130,7 @@ describe('linearizable reads (thesis, section 6.4)', () => {
     holdHeartbeats(group);
     leader.raw.readIndex(bytes('same'));
     group.settle();
-    for (const heartbeat of first) leader.raw.step(answerTo(heartbeat));
+    for (const heartbeat of first) leader.raw.step(responseTo(heartbeat));
     leader.work();
     expect(contexts(leader)).toEqual(['same@2']);
   });
@@ -158,7 +158,7 @@ describe('linearizable reads (thesis, section 6.4)', () => {
     group.propose(1, 'a');
     leader.raw.readIndex(bytes('two'));
     group.settle();
-    leader.raw.step(answerTo(held.at(-1) as RaftMessage));
+    leader.raw.step(responseTo(held.at(-1) as RaftMessage));
     leader.work();
     expect(contexts(leader)).toEqual(['one@2', 'two@3']);
   });
@@ -173,7 +173,7 @@ describe('linearizable reads (thesis, section 6.4)', () => {
     leader.raw.campaign();
     leader.work();
     for (const from of [2, 3]) leader.raw.step(message(MessageType.MsgVoteResp, from, 1, { term: 6 }));
-    for (const heartbeat of held) leader.raw.step({ ...answerTo(heartbeat), term: 6 });
+    for (const heartbeat of held) leader.raw.step({ ...responseTo(heartbeat), term: 6 });
     leader.work();
     expect(contexts(leader)).toEqual([]);
   });

@@ -66,7 +66,7 @@ export class LeaderReads {
     const { id, config, log, tracker } = this.#host;
     const isAlone = tracker.isSingleton() && tracker.configuration.voters.has(id);
     if (isAlone || config.readOnly === 'lease-based') {
-      this.#answer(request, log.committed);
+      this.#respond(request, log.committed);
       return;
     }
     if (this.#waiting.length >= waitingReadsMax) return;
@@ -99,15 +99,15 @@ export class LeaderReads {
     const confirmed = this.#host.tracker.confirmedRead();
     const end = this.#waiting.findIndex((read) => read.sequence > confirmed);
     const ready = this.#waiting.splice(0, end < 0 ? this.#waiting.length : end);
-    for (const { request, index } of ready) this.#answer(request, index);
+    for (const { request, index } of ready) this.#respond(request, index);
   }
 
-  #answer(request: RaftMessage, index: number): void {
+  #respond(request: RaftMessage, index: number): void {
     const { id, outbox } = this.#host;
     const [entry] = request.entries;
     if (entry === undefined) return;
     if (request.from === none || request.from === id) {
-      outbox.answerRead(index, entry.data);
+      outbox.respondToRead(index, entry.data);
       return;
     }
     const response = newMessage(MessageType.MsgReadIndexResp, request.from);

@@ -65,7 +65,7 @@ export class Outbox {
   }
 
   /** Queues the response to a read requested on this node. */
-  answerRead(index: number, context: Uint8Array): void {
+  respondToRead(index: number, context: Uint8Array): void {
     this.#readStates.push({ index, context });
   }
 

@@ -193,13 +193,13 @@ export class Raft implements RoleHost {
       if (isVoteRequest(message.type) && this.#isInLease() && !isTransfer(message)) return;
       this.#adoptTerm(message);
     } else if (message.term !== 0 && message.term < term) {
-      this.#answerOldTerm(message);
+      this.#respondToOldTerm(message);
       return;
     }
     switch (message.type) {
       case MessageType.MsgVote:
       case MessageType.MsgPreVote:
-        this.#answerVoteRequest(message);
+        this.#respondToVoteRequest(message);
         return;
       case MessageType.MsgStorageAppendResp:
         if (message.index !== 0) this.log.unstable.stableTo(message.index, message.logTerm);
@@ -242,7 +242,7 @@ export class Raft implements RoleHost {
   }
 
   /** Ignores a message of a lower term, but tells some senders that they are behind. */
-  #answerOldTerm(message: RaftMessage): void {
+  #respondToOldTerm(message: RaftMessage): void {
     const { checkQuorum, preVote } = this.config;
     switch (message.type) {
       case MessageType.MsgApp:
@@ -271,7 +271,7 @@ export class Raft implements RoleHost {
    * Responds to a vote request (paper, figure 2: RequestVote). For a pre-vote, only says whether it would vote for the
    * node.
    */
-  #answerVoteRequest(request: RaftMessage): void {
+  #respondToVoteRequest(request: RaftMessage): void {
     const { term, vote } = this.ballot;
     const isPre = request.type === MessageType.MsgPreVote;
     const response = newMessage(isPre ? MessageType.MsgPreVoteResp : MessageType.MsgVoteResp, request.from);

@@ -7,7 +7,7 @@ export function runTool(folder: string, tool: 'etcdutl' | 'etcdctl', args: reado
 }
 
 /** The response fields that the tests use. */
-export interface GatewayAnswer {
+export interface GatewayResponse {
   readonly kvs?: unknown[];
   readonly ID?: string;
 }
@@ -35,21 +35,21 @@ export class RealEtcd {
   }
 
   /** Calls a method of the gateway, such as `kv/put`. */
-  async call(method: string, request: object): Promise<GatewayAnswer> {
-    const answer = await fetch(`${this.endpoint}/v3/${method}`, { method: 'POST', body: JSON.stringify(request) });
-    const text = await answer.text();
-    if (!answer.ok) throw new Error(`${method}: ${text}`);
-    return JSON.parse(text) as GatewayAnswer;
+  async call(method: string, request: object): Promise<GatewayResponse> {
+    const response = await fetch(`${this.endpoint}/v3/${method}`, { method: 'POST', body: JSON.stringify(request) });
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${method}: ${text}`);
+    return JSON.parse(text) as GatewayResponse;
   }
 
-  put(key: string, value: string): Promise<GatewayAnswer> {
+  put(key: string, value: string): Promise<GatewayResponse> {
     return this.call('kv/put', { key: base64(key), value: base64(value) });
   }
 
   /** All keys with their values and revisions, as returned by etcd. */
   async everything(): Promise<unknown[]> {
-    const answer = await this.call('kv/range', { key: base64('\0'), range_end: base64('\0') });
-    return answer.kvs ?? [];
+    const response = await this.call('kv/range', { key: base64('\0'), range_end: base64('\0') });
+    return response.kvs ?? [];
   }
 
   async stop(): Promise<void> {

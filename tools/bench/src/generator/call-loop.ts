@@ -6,27 +6,27 @@ import type {
   ResponseHeaders,
 } from '@quorate/http2';
 import { callHeaders } from './open-connection.ts';
-import { checkAnswer, type MadeRequest, methodPaths, type RequestSource } from './request-maker.ts';
+import { checkResponse, type MadeRequest, methodPaths, type RequestSource } from './request-maker.ts';
 
-/** Checks the status of every answer, but decodes only one in this many and compares it with what was written. */
+/** Checks the status of every response, but decodes only one in this many and compares it with what was written. */
 const decodedEvery = 64;
 
-/** Called for each answer. Returns whether to send another request. */
-export type OnAnswer = (latencyMicros: number) => boolean;
+/** Called for each response. Returns whether to send another request. */
+export type OnResponse = (latencyMicros: number) => boolean;
 
 /** Sends one request after the other on a connection, each once the previous one is answered. */
 export class CallLoop implements ResponseHandler {
   readonly #connection: Http2ClientConnection;
   readonly #headers: Readonly<Record<MadeRequest['method'], HeaderField[]>>;
   readonly #requests: RequestSource;
-  readonly #onAnswer: OnAnswer;
+  readonly #onResponse: OnResponse;
   readonly #ended = Promise.withResolvers<void>();
   #request: MadeRequest | undefined;
   #sentMs = 0;
-  #answer: Uint8Array = new Uint8Array();
+  #response: Uint8Array = new Uint8Array();
   #count = 0;
 
-  constructor(connection: Http2ClientConnection, endpoint: string, requests: RequestSource, onAnswer: OnAnswer) {
+  constructor(connection: Http2ClientConnection, endpoint: string, requests: RequestSource, onResponse: OnResponse) {
     this.#connection = connection;
     this.#headers = {
       put: callHeaders(endpoint, methodPaths.put),
@@ -34,10 +34,10 @@ export class CallLoop implements ResponseHandler {
       txn: callHeaders(endpoint, methodPaths.txn),
     };
     this.#requests = requests;
-    this.#onAnswer = onAnswer;
+    this.#onResponse = onResponse;
   }
 
-  /** Runs until `onAnswer` returns false. Rejects if an answer is wrong. */
+  /** Runs until `onResponse` returns false. Rejects if a response is wrong. */
   run(): Promise<void> {
     this.#send();
     return this.#ended.promise;
@@ -49,14 +49,14 @@ export class CallLoop implements ResponseHandler {
   }
 
   onData(stream: ClientStream, bytes: Uint8Array, endStream: boolean): void {
-    this.#answer = this.#answer.length === 0 ? bytes : Buffer.concat([this.#answer, bytes]);
+    this.#response = this.#response.length === 0 ? bytes : Buffer.concat([this.#response, bytes]);
     stream.consumed(bytes.length);
     if (endStream) this.#fail('an answer without trailers');
   }
 
   onTrailers(_stream: ClientStream, trailers: readonly HeaderField[]): void {
     const latencyMicros = (performance.now() - this.#sentMs) * 1000;
-    if (this.#isRight(trailers) && this.#onAnswer(latencyMicros)) this.#send();
+    if (this.#isRight(trailers) && this.#onResponse(latencyMicros)) this.#send();
     else this.#ended.resolve();
   }
 
@@ -69,20 +69,21 @@ export class CallLoop implements ResponseHandler {
   #send(): void {
     const request = this.#requests.next();
     this.#request = request;
-    this.#answer = new Uint8Array();
+    this.#response = new Uint8Array();
     this.#sentMs = performance.now();
     this.#connection.request(this.#headers[request.method], false, this).sendData(request.framed, true);
   }
 
   #isRight(trailers: readonly HeaderField[]): boolean {
     const status = trailers.find(([name]) => name === 'grpc-status')?.[1];
-    const answer = this.#answer;
+    const response = this.#response;
     if (status !== '0') return this.#fail(`gRPC status ${status}: ${JSON.stringify(trailers)}`);
-    const length = answer.length < 5 ? -1 : new DataView(answer.buffer, answer.byteOffset).getUint32(1);
-    if (answer[0] !== 0 || length !== answer.length - 5) return this.#fail('an answer that is not one whole message');
+    const length = response.length < 5 ? -1 : new DataView(response.buffer, response.byteOffset).getUint32(1);
+    if (response[0] !== 0 || length !== response.length - 5)
+      return this.#fail('an answer that is not one whole message');
     if (this.#count++ % decodedEvery !== 0 || this.#request === undefined) return true;
     try {
-      checkAnswer(this.#request, answer.subarray(5));
+      checkResponse(this.#request, response.subarray(5));
       return true;
     } catch (error) {
       return this.#fail((error as Error).message);

@@ -2,7 +2,7 @@ import { SeededRandom } from '@quorate/ports/simulated';
 import { PutRequest, PutResponse, RangeRequest, RangeResponse, ResponseHeader, TxnRequest } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
 import { keyOf, value } from './keys.ts';
-import { checkAnswer, FillMaker, RequestMaker } from './request-maker.ts';
+import { checkResponse, FillMaker, RequestMaker } from './request-maker.ts';
 
 const requests = 10_000;
 const keyCount = 100_000;
@@ -66,21 +66,21 @@ describe('filling', () => {
 
 describe('an answer', () => {
   const kv = { key: keyOf(5), value, createRevision: 2, modRevision: 2, version: 1, lease: 0n };
-  const answer = (...kvs: (typeof kv)[]) => RangeResponse.encode(RangeResponse.create({ kvs, count: kvs.length }));
+  const respond = (...kvs: (typeof kv)[]) => RangeResponse.encode(RangeResponse.create({ kvs, count: kvs.length }));
 
   it('to a range holds the key and its value', () => {
     const request = { method: 'range', key: 5 } as const;
-    expect(() => checkAnswer(request, answer(kv))).not.toThrow();
-    expect(() => checkAnswer(request, answer())).toThrow('holds 0 keys');
-    expect(() => checkAnswer(request, answer({ ...kv, key: keyOf(6) }))).toThrow('another value');
-    expect(() => checkAnswer(request, answer({ ...kv, value: value.subarray(1) }))).toThrow('another value');
-    expect(() => checkAnswer(request, answer(kv, kv))).toThrow('holds 2 keys');
+    expect(() => checkResponse(request, respond(kv))).not.toThrow();
+    expect(() => checkResponse(request, respond())).toThrow('holds 0 keys');
+    expect(() => checkResponse(request, respond({ ...kv, key: keyOf(6) }))).toThrow('another value');
+    expect(() => checkResponse(request, respond({ ...kv, value: value.subarray(1) }))).toThrow('another value');
+    expect(() => checkResponse(request, respond(kv, kv))).toThrow('holds 2 keys');
   });
 
   it('to a put has a revision', () => {
-    const answerAt = (revision: number) =>
+    const responseAt = (revision: number) =>
       PutResponse.encode(PutResponse.create({ header: ResponseHeader.create({ revision }) }));
-    expect(() => checkAnswer({ method: 'put', key: 0 }, answerAt(2))).not.toThrow();
-    expect(() => checkAnswer({ method: 'put', key: 0 }, answerAt(0))).toThrow('no revision');
+    expect(() => checkResponse({ method: 'put', key: 0 }, responseAt(2))).not.toThrow();
+    expect(() => checkResponse({ method: 'put', key: 0 }, responseAt(0))).toThrow('no revision');
   });
 });

@@ -118,7 +118,7 @@ export class FillMaker implements RequestSource {
  * Throws unless `message` is the right answer: a put must return a revision, and a range the requested key with its
  * value.
  */
-export function checkAnswer(request: Pick<MadeRequest, 'method' | 'key'>, message: Uint8Array): void {
+export function checkResponse(request: Pick<MadeRequest, 'method' | 'key'>, message: Uint8Array): void {
   if (request.method === 'put') {
     if (!((PutResponse.decode(message).header?.revision ?? 0) > 1))
       throw new Error('the answer to a put has no revision');

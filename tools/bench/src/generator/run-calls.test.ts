@@ -17,11 +17,11 @@ const unavailable = encodeHeaderBlock([
   ['grpc-message', 'etcdserver: no leader'],
 ]);
 const header = ResponseHeader.create({ revision: 7 });
-const putAnswer = frameMessage(PutResponse.encode(PutResponse.create({ header })));
+const putPrintout = frameMessage(PutResponse.encode(PutResponse.create({ header })));
 
-/** Gives every call the same answer. Returns the task that calls it. */
+/** Gives every call the same response. Returns the task that calls it. */
 async function serve(
-  answer: Uint8Array,
+  response: Uint8Array,
   trailers: HeaderBlock,
   work: 'put-many' | 'mixed',
 ): Promise<Extract<GeneratorTask, { kind: 'calls' }>> {
@@ -30,7 +30,7 @@ async function serve(
     new Http2ServerConnection(new SocketTransport(socket), {
       onStream: () => ({
         onData(stream, bytes, endStream) {
-          if (endStream) stream.answer(headers, answer, trailers);
+          if (endStream) stream.answer(headers, response, trailers);
           else stream.consumed(bytes.length);
         },
         onTrailers() {},
@@ -57,26 +57,26 @@ async function serve(
 
 describe('the generator', () => {
   it('counts right answers and their latencies', async () => {
-    const report = await runCalls(await serve(putAnswer, fine, 'put-many'));
+    const report = await runCalls(await serve(putPrintout, fine, 'put-many'));
     expect(report.requests).toBeGreaterThan(6);
     expect(report.p50Micros).toBeGreaterThan(0);
     expect(report.p99Micros).toBeGreaterThanOrEqual(report.p50Micros);
   });
 
   it('takes no answer with another status', async () => {
-    await expect(runCalls(await serve(putAnswer, unavailable, 'put-many'))).rejects.toThrow(
+    await expect(runCalls(await serve(putPrintout, unavailable, 'put-many'))).rejects.toThrow(
       /gRPC status 14.*etcdserver: no leader/,
     );
   });
 
   it('takes no cut-off answer', async () => {
-    await expect(runCalls(await serve(putAnswer.subarray(0, 6), fine, 'put-many'))).rejects.toThrow(
+    await expect(runCalls(await serve(putPrintout.subarray(0, 6), fine, 'put-many'))).rejects.toThrow(
       'one whole message',
     );
     await expect(runCalls(await serve(new Uint8Array(), fine, 'put-many'))).rejects.toThrow('one whole message');
   });
 
   it('takes no answer without what was asked for', async () => {
-    await expect(runCalls(await serve(putAnswer, fine, 'mixed'))).rejects.toThrow('the answer to a range of key');
+    await expect(runCalls(await serve(putPrintout, fine, 'mixed'))).rejects.toThrow('the answer to a range of key');
   });
 });

@@ -5,7 +5,7 @@ import type { GeneratorReport, GeneratorTask } from './generator-task.ts';
 import { openConnection } from './open-connection.ts';
 import { RequestMaker } from './request-maker.ts';
 
-/** Keeps every stream of every connection busy, and measures the answers between the warm-up and the end. */
+/** Keeps every stream of every connection busy, and measures the responses between the warm-up and the end. */
 export async function runCalls(task: Extract<GeneratorTask, { kind: 'calls' }>): Promise<GeneratorReport> {
   const endpoints = Array.from(
     { length: task.connections },
@@ -16,7 +16,7 @@ export async function runCalls(task: Extract<GeneratorTask, { kind: 'calls' }>):
   const histogram = new LatencyHistogram();
   const fromMs = performance.now() + task.warmUpSeconds * 1000;
   const untilMs = fromMs + task.seconds * 1000;
-  const onAnswer = (latencyMicros: number): boolean => {
+  const onResponse = (latencyMicros: number): boolean => {
     const nowMs = performance.now();
     if (nowMs >= untilMs) return false;
     if (nowMs >= fromMs) histogram.record(latencyMicros);
@@ -24,7 +24,7 @@ export async function runCalls(task: Extract<GeneratorTask, { kind: 'calls' }>):
   };
   const loops = connections.flatMap((connection, index) =>
     Array.from({ length: task.streams }, () =>
-      new CallLoop(connection, endpoints[index] as string, maker, onAnswer).run(),
+      new CallLoop(connection, endpoints[index] as string, maker, onResponse).run(),
     ),
   );
   await Promise.all(loops);

@@ -13,12 +13,12 @@ export async function runFill(task: Extract<GeneratorTask, { kind: 'fill' }>): P
   const requests = new FillMaker(task);
   const histogram = new LatencyHistogram();
   const startedMs = performance.now();
-  const onAnswer = (latencyMicros: number): boolean => {
+  const onResponse = (latencyMicros: number): boolean => {
     histogram.record(latencyMicros);
     return !requests.isDone;
   };
   const loops = connections.flatMap((connection) =>
-    Array.from({ length: task.streams }, () => new CallLoop(connection, endpoint, requests, onAnswer).run()),
+    Array.from({ length: task.streams }, () => new CallLoop(connection, endpoint, requests, onResponse).run()),
   );
   await Promise.all(loops);
   const report = reportOf(histogram, (performance.now() - startedMs) / 1000);

@@ -25,7 +25,7 @@ export async function startGreedy(task: GeneratorTask): Promise<void> {
   }
 }
 
-/** Sends one request after the other, and throws the answers away. */
+/** Sends one request after the other, and throws the responses away. */
 class GreedyLoop implements ResponseHandler {
   readonly #connection: Http2ClientConnection;
   readonly #headers;

@@ -12,7 +12,7 @@ function argumentsFor(task: GeneratorTask): string[] {
 }
 
 /**
- * Runs our generator to completion in its own process. If an answer was wrong, throws a `LoadError` with the
+ * Runs our generator to completion in its own process. If a response was wrong, throws a `LoadError` with the
  * generator's message.
  */
 export async function runGenerator(task: GeneratorTask, cpus: string | undefined): Promise<LoadResult> {

@@ -1,6 +1,6 @@
 /** The result of running a load against a server once. */
 export interface LoadResult {
-  /** The number of answers in the measured time. All of them were right. */
+  /** The number of responses in the measured time. All of them were right. */
   readonly requests: number;
   readonly requestsPerSecond: number;
   /** Latencies in microseconds. */

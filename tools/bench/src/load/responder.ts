@@ -22,26 +22,26 @@ const trailers = encodeHeaderBlock([
   ['grpc-message', ''],
 ]);
 const header = ResponseHeader.create({ clusterId: 1n, memberId: 1n, revision: 2, raftTerm: 2 });
-const answer = frameMessage(PutResponse.encode(PutResponse.create({ header })));
+const response = frameMessage(PutResponse.encode(PutResponse.create({ header })));
 
 const handler: StreamHandler<ServerStream> = {
   onData(stream, bytes, endStream) {
-    if (endStream) answerTo(stream);
+    if (endStream) responseTo(stream);
     else stream.consumed(bytes.length);
   },
-  onTrailers: answerTo,
+  onTrailers: responseTo,
   onReset() {},
   onWritable() {},
 };
 
-function answerTo(stream: ServerStream): void {
-  stream.answer(headers, answer, trailers);
+function responseTo(stream: ServerStream): void {
+  stream.answer(headers, response, trailers);
 }
 
 createServer((socket) => {
   new Http2ServerConnection(new SocketTransport(socket), {
     onStream(stream, _request, endStream) {
-      if (endStream) answerTo(stream);
+      if (endStream) responseTo(stream);
       return handler;
     },
   });

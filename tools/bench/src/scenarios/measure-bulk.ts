@@ -55,7 +55,7 @@ export async function measureBulk(cluster: Cluster, { bulkKeys: keys, loadCpus }
   };
 }
 
-/** Asks for the number of keys until it gets an answer. Throws if any are missing. */
+/** Asks for the number of keys until it gets a response. Throws if any are missing. */
 async function firstRead(cluster: Cluster, keys: number): Promise<void> {
   const [endpoint] = cluster.endpoints;
   if (endpoint === undefined) throw new Error('no member runs');

@@ -1,6 +1,6 @@
 import { PutRequest, PutResponse, RangeRequest, services } from '@quorate/protocol';
 import { keyOf, theKey, value } from '../generator/keys.ts';
-import { checkAnswer } from '../generator/request-maker.ts';
+import { checkResponse } from '../generator/request-maker.ts';
 import { runGenerator, startGenerator } from '../load/generator.ts';
 import { type LoadPlan, runH2load } from '../load/h2load.ts';
 import type { LoadResult } from '../load/load-result.ts';
@@ -58,7 +58,7 @@ export async function prepare(scenario: Scenario, cluster: Cluster, options: Ben
   );
 }
 
-/** Runs one load in one shape, after checking one answer from each member it will use. */
+/** Runs one load in one shape, after checking one response from each member it will use. */
 export async function runShape(
   scenario: Scenario,
   cluster: Cluster,
@@ -68,7 +68,7 @@ export async function runShape(
 ): Promise<LoadResult & ServerUse> {
   const leader = await cluster.leader(leaderTimeoutMs);
   const endpoints = goesToAll(scenario) ? cluster.endpoints : [leader];
-  for (const endpoint of endpoints) await checkOneAnswer(scenario, endpoint, options);
+  for (const endpoint of endpoints) await checkOneResponse(scenario, endpoint, options);
   const plan: LoadPlan = {
     shape,
     seconds: options.seconds,
@@ -116,13 +116,13 @@ function runLoad(
   }
 }
 
-async function checkOneAnswer(scenario: Scenario, endpoint: ClientUrl, options: BenchOptions): Promise<void> {
+async function checkOneResponse(scenario: Scenario, endpoint: ClientUrl, options: BenchOptions): Promise<void> {
   const checks = scenario.kind === 'fixed' ? [fixedRequests[scenario.request]] : Object.values(fixedRequests);
   for (const { path, message, method } of checks) {
-    checkAnswer({ method, key: 0 }, await callRaw(endpoint, path, frameMessage(message)));
+    checkResponse({ method, key: 0 }, await callRaw(endpoint, path, frameMessage(message)));
   }
   if (!scenario.filled) return;
   // If the last key exists, all of them were written.
   const last = RangeRequest.encode(RangeRequest.create({ key: keyOf(options.keys - 1) }));
-  checkAnswer({ method: 'range', key: options.keys - 1 }, await callRaw(endpoint, kv.Range.path, frameMessage(last)));
+  checkResponse({ method: 'range', key: options.keys - 1 }, await callRaw(endpoint, kv.Range.path, frameMessage(last)));
 }

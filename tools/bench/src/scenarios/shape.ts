@@ -8,7 +8,7 @@ const concurrentMax = 100_000;
 
 /**
  * The number of concurrent requests: each of `connections` has `streams`, and each stream sends its next request once
- * it has an answer.
+ * it has a response.
  */
 export interface Shape {
   readonly connections: number;

@@ -14,7 +14,7 @@ export class CallError extends Error {
 
 /**
  * Makes one unary call on a new connection. It uses Node's HTTP/2 and not ours, so that the check cannot share the
- * server's bugs. Throws a `CallError` unless the answer is one message with status 0.
+ * server's bugs. Throws a `CallError` unless the response is one message with status 0.
  */
 export async function callOnce<Request, Response>(
   endpoint: ClientUrl,

@@ -9,7 +9,7 @@ import {
   type TxnRequest,
   type TxnResponse,
 } from '@quorate/protocol';
-import type { GrpcError } from '../servers/answer.ts';
+import type { GrpcError } from '../servers/response.ts';
 
 /** An intended difference. */
 interface Exception {
@@ -18,8 +18,8 @@ interface Exception {
 }
 
 /**
- * Every allowed difference between etcd's answers and ours, with the line of the contract that allows it. The code that
- * handles each is below, and in `compare-watches.ts` and `recorded-watches.ts` for watches.
+ * Every allowed difference between etcd's responses and ours, with the line of the contract that allows it. The code
+ * that handles each is below, and in `compare-watches.ts` and `recorded-watches.ts` for watches.
  */
 export const exceptions = {
   headerIds: {
@@ -75,14 +75,14 @@ export function isRefusalAlike(method: MethodDescriptor, one: GrpcError, other: 
   return method === services['etcdserverpb.KV'].Txn && isOfChecks(one) && isOfChecks(other);
 }
 
-/** Changes an answer in place, to remove everything that may differ between the servers. */
+/** Changes a response in place, to remove everything that may differ between the servers. */
 export function settleExceptions(method: MethodDescriptor, response: object): void {
   if ('header' in response) settleHeader(response.header as ResponseHeader | undefined);
   if (method === services['etcdserverpb.Lease'].LeaseTimeToLive) settleTimeToLive(response as LeaseTimeToLiveResponse);
 }
 
 /** Does the same for differences that exist only with etcd 3.5. */
-export function settleOldAnswer(method: MethodDescriptor, request: object, response: object): void {
+export function settleOldResponse(method: MethodDescriptor, request: object, response: object): void {
   if (method === services['etcdserverpb.KV'].Range) settleRange(request as RangeRequest, response as RangeResponse);
   if (method === services['etcdserverpb.KV'].Txn) settleTxn(request as TxnRequest, response as TxnResponse);
   if (method === services['etcdserverpb.Maintenance'].HashKV) (response as HashKVResponse).hashRevision = 0;

@@ -16,7 +16,7 @@ import { drawRevision } from './revisions.ts';
 import { drawTxn } from './txn-request.ts';
 import { drawFutureWatch, drawWatch } from './watch-request.ts';
 
-/** A call with one request and one answer. */
+/** A call with one request and one response. */
 export interface Call {
   readonly kind: 'call';
   readonly method: MethodDescriptor;

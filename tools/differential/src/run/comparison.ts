@@ -9,12 +9,12 @@ import {
   services,
 } from '@quorate/protocol';
 import { brokenDelivery } from '../compare/check-deliveries.ts';
-import { compareAnswers } from '../compare/compare-answers.ts';
+import { compareResponses } from '../compare/compare-responses.ts';
 import { compareWatches } from '../compare/compare-watches.ts';
 import type { Difference } from '../compare/difference.ts';
 import type { KnownState } from '../requests/known-state.ts';
 import { type Call, futureStream, type Step } from '../requests/step.ts';
-import type { Answer } from '../servers/answer.ts';
+import type { Answer } from '../servers/response.ts';
 import type { ServerPair } from '../servers/server-pair.ts';
 import { comparedRelease, type TestedServer } from '../servers/tested-server.ts';
 
@@ -35,7 +35,7 @@ export class Comparison {
     this.#pair = pair;
   }
 
-  /** The state that the real etcd's answers have revealed so far. */
+  /** The state that the real etcd's responses have revealed so far. */
   get state(): KnownState {
     return { revision: this.#revision, compactedRevision: this.#compactedRevision };
   }
@@ -140,7 +140,7 @@ export class Comparison {
   ): Promise<Difference | undefined> {
     const [etcd, quorate] = await this.#pair.both(act);
     if (etcd.kind === 'message') this.#learn(method, request, etcd.message);
-    return compareAnswers(method, request, etcd, quorate, comparedRelease);
+    return compareResponses(method, request, etcd, quorate, comparedRelease);
   }
 
   #learn(method: MethodDescriptor, request: object, message: object): void {
@@ -164,9 +164,9 @@ async function settled(
 }
 
 /** After a restart all leases start from the same time, so their order by remaining time means nothing. */
-function inOrder(answer: Answer): Answer {
-  if (answer.kind === 'message') {
-    (answer.message as LeaseLeasesResponse).leases.sort((one, other) => (one.id < other.id ? -1 : 1));
+function inOrder(response: Answer): Answer {
+  if (response.kind === 'message') {
+    (response.message as LeaseLeasesResponse).leases.sort((one, other) => (one.id < other.id ? -1 : 1));
   }
-  return answer;
+  return response;
 }

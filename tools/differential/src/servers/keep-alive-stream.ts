@@ -4,7 +4,7 @@ import { Waiting } from './waiting.ts';
 
 const method = services['etcdserverpb.Lease'].LeaseKeepAlive;
 
-/** A LeaseKeepAlive stream that sends one request at a time and waits for its answer. */
+/** A LeaseKeepAlive stream that sends one request at a time and waits for its response. */
 export class KeepAliveStream {
   readonly #stream: ClientDuplexStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse>;
   readonly #waiting = new Waiting<LeaseKeepAliveResponse>();

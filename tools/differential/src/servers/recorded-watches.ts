@@ -1,6 +1,6 @@
 import { type Client, type ClientDuplexStream, Metadata } from '@grpc/grpc-js';
 import { services, WatchRequest, type WatchRequestRequestUnion, type WatchResponse } from '@quorate/protocol';
-import { answerMsMax, Waiting } from './waiting.ts';
+import { responseMsMax, Waiting } from './waiting.ts';
 
 const method = services['etcdserverpb.Watch'].Watch;
 
@@ -54,11 +54,11 @@ export class RecordedWatches {
    * answer if the stream has no watches, or while one is catching up. Rejects on a timeout.
    */
   async settle(revision: number): Promise<void> {
-    const end = performance.now() + answerMsMax;
+    const end = performance.now() + responseMsMax;
     while (this.#live.size > 0 && this.#progressRevision < revision) {
       if (performance.now() > end) {
         const heard = `progress up to ${this.#progressRevision} and not ${revision}, of watches ${[...this.#live]}`;
-        throw new Error(`in ${answerMsMax} ms heard of ${heard}`);
+        throw new Error(`in ${responseMsMax} ms heard of ${heard}`);
       }
       this.#send({ case: 'progressRequest', value: {} });
       await this.#waiting.briefly(progressAskedMs);
@@ -95,7 +95,7 @@ export class RecordedWatches {
 }
 
 /**
- * How long to wait before requesting progress again, in milliseconds. A request gets no answer while a watch is
+ * How long to wait before requesting progress again, in milliseconds. A request gets no response while a watch is
  * catching up, which etcd does in a 100 ms loop.
  */
 const progressAskedMs = 10;

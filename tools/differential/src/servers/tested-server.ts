@@ -2,14 +2,14 @@ import type { Client, ServiceError } from '@grpc/grpc-js';
 import { callUnary, MemberProcess, openChannel, type ServerKind } from '@quorate/e2e';
 import { type MethodDescriptor, services } from '@quorate/protocol';
 import { findRealEtcd } from '@quorate/real-etcd';
-import type { ComparedRelease } from '../compare/compare-answers.ts';
+import type { ComparedRelease } from '../compare/compare-responses.ts';
 import { requestBytesMax } from '../requests/keys.ts';
 import { watchStreams } from '../requests/step.ts';
 import { txnOperationsMax } from '../requests/txn-request.ts';
-import type { Answer } from './answer.ts';
 import { KeepAliveStream } from './keep-alive-stream.ts';
 import { RecordedWatches } from './recorded-watches.ts';
-import { answerMsMax } from './waiting.ts';
+import type { Answer } from './response.ts';
+import { responseMsMax } from './waiting.ts';
 
 /** We follow the contract of etcd 3.7. If it is not available, compare with 3.5. */
 const etcd = findRealEtcd('etcd', '3.7');
@@ -49,7 +49,7 @@ export class TestedServer {
   }
 
   call(method: MethodDescriptor, request: object): Promise<Answer> {
-    return answered(callUnary(this.#channel, method, request, { deadline: Date.now() + answerMsMax }));
+    return answered(callUnary(this.#channel, method, request, { deadline: Date.now() + responseMsMax }));
   }
 
   keepAlive(lease: bigint): Promise<Answer> {

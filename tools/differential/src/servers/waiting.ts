@@ -1,5 +1,5 @@
 /** How long a server may take to answer before it counts as failed, in milliseconds. */
-export const answerMsMax = 10_000;
+export const responseMsMax = 10_000;
 
 /** Lets one caller at a time wait for an item. */
 export class Waiting<T> {
@@ -13,8 +13,8 @@ export class Waiting<T> {
   async until(what: string, wanted: (item: T) => boolean): Promise<T> {
     if (this.#failure !== undefined) throw this.#failure;
     const timer = setTimeout(
-      () => this.#reject(new Error(`waited ${answerMsMax} ms in vain until ${what}`)),
-      answerMsMax,
+      () => this.#reject(new Error(`waited ${responseMsMax} ms in vain until ${what}`)),
+      responseMsMax,
     );
     try {
       return await new Promise((resolve, reject) => {

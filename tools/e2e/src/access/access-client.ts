@@ -6,7 +6,7 @@ import type { AccessRequest } from './random-request.ts';
 
 const { Authenticate } = services['etcdserverpb.Auth'];
 
-/** A server's answer without its own ids and terms. */
+/** A server's response without its own ids and terms. */
 export interface Answer {
   readonly error?: string;
   readonly response?: unknown;
@@ -31,11 +31,11 @@ export class AccessClient implements Disposable {
    * stands for an anonymous client.
    */
   async ask(user: string, request: AccessRequest): Promise<Answer> {
-    const answer = await this.#try(request, this.#tokens.get(user));
-    if (user === '' || !/invalid auth token|user name is empty/.test(answer.error ?? '')) return answer;
+    const response = await this.#try(request, this.#tokens.get(user));
+    if (user === '' || !/invalid auth token|user name is empty/.test(response.error ?? '')) return response;
     const pause = this.#refused.get(user) ?? 0;
     this.#refused.set(user, pause - 1);
-    if (pause > 0) return answer;
+    if (pause > 0) return response;
     const login = await this.#try({ method: Authenticate, fields: { name: user, password: 'pw' } }, undefined);
     const token = (login.response as { token?: string } | undefined)?.token;
     if (token === undefined) {

@@ -18,7 +18,7 @@ const moveMethod = {
 };
 
 /** How long a member may take to answer a call before it fails, in milliseconds. */
-const answerMsMax = 5000;
+const responseMsMax = 5000;
 
 /** Calls the maintenance service of a single member. */
 export class MaintenanceClient {
@@ -28,17 +28,17 @@ export class MaintenanceClient {
     this.#channel = openChannel(endpoint, certificates);
   }
 
-  status(timeoutMs = answerMsMax): Promise<StatusResponse> {
+  status(timeoutMs = responseMsMax): Promise<StatusResponse> {
     return callUnary(this.#channel, statusMethod, StatusRequest.create(), { deadline: Date.now() + timeoutMs });
   }
 
   hashKv(revision: number): Promise<HashKVResponse> {
-    const deadline = Date.now() + answerMsMax;
+    const deadline = Date.now() + responseMsMax;
     return callUnary(this.#channel, hashMethod, HashKVRequest.create({ revision }), { deadline });
   }
 
   async moveLeader(targetId: bigint): Promise<void> {
-    const deadline = Date.now() + 2 * answerMsMax;
+    const deadline = Date.now() + 2 * responseMsMax;
     await callUnary(this.#channel, moveMethod, MoveLeaderRequest.create({ targetId }), { deadline });
   }
 

@@ -74,7 +74,7 @@ export class Pod implements AsyncDisposable {
     const { path, port } = container[probe].httpGet;
     const { containerPort } = container.ports.find(({ name }: { name: string }) => name === port);
     return fetch(`http://${this.#address}:${containerPort}${path}`).then(
-      (answer) => answer.ok,
+      (response) => response.ok,
       () => false,
     );
   }

@@ -3,12 +3,12 @@ import type { KeyValueOperation } from '@quorate/linearizability';
 import { openChannel } from '../client/unary-call.ts';
 import { type Executed, execute } from './execute-operation.ts';
 
-/** How long to wait for an answer, in milliseconds. After that, the outcome of the request is unknown. */
-export const answerMsMax = 2500;
+/** How long to wait for a response, in milliseconds. After that, the outcome of the request is unknown. */
+export const responseMsMax = 2500;
 
 /** A recorded client's connection to the store. */
 export interface HistoryConnection {
-  /** Runs an operation once. Rejects if there is no answer. */
+  /** Runs an operation once. Rejects if there is no response. */
   execute(operation: KeyValueOperation): Promise<Executed>;
   /** Whether an error from {@link execute} guarantees that the operation had no effect and never will. */
   didNothing(error: unknown): boolean;
@@ -24,7 +24,7 @@ export class GrpcConnection implements HistoryConnection {
   }
 
   execute(operation: KeyValueOperation): Promise<Executed> {
-    return execute(this.#channel, operation, { deadline: Date.now() + answerMsMax });
+    return execute(this.#channel, operation, { deadline: Date.now() + responseMsMax });
   }
 
   /** grpc-js had no connection, so the request was never sent. */

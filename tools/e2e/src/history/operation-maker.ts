@@ -64,7 +64,7 @@ export class OperationMaker {
     };
   }
 
-  /** Records an answer. */
+  /** Records a response. */
   saw({ success, failure }: KeyValueOperation, { succeeded, before }: KeyValueResponse): void {
     for (const [at, step] of (succeeded ? success : failure).entries()) {
       const group = this.#groupOf(step.key);
@@ -75,7 +75,7 @@ export class OperationMaker {
     }
   }
 
-  /** Records that an operation got no answer. */
+  /** Records that an operation got no response. */
   lostSightOf({ success }: KeyValueOperation): void {
     const group = this.#groupOf(success[0]?.key ?? '');
     if (group && ++group.unknown >= unknownMax) this.#groups[this.#groups.indexOf(group)] = this.#newGroup();

@@ -11,7 +11,7 @@ const afterFailureMs = 100;
 const thinkMsMax = 10;
 
 export interface RecordedClientsOptions {
-  /** The connections to use. Each client starts with a different one, and moves to the next if it gets no answer. */
+  /** The connections to use. Each client starts with a different one, and moves to the next if it gets no response. */
   readonly connections?: readonly HistoryConnection[];
   /** Members to connect to over plain gRPC, as an alternative to `connections`. */
   readonly endpoints?: readonly string[];
@@ -30,7 +30,7 @@ export interface AcknowledgedWrite {
 /**
  * Several clients that concurrently put, get, delete and compare the same few keys, and record a history that can be
  * checked. All clients are in this process and share a counter as their clock. An operation starts before it is sent,
- * and ends after its answer arrives.
+ * and ends after its response arrives.
  */
 export class RecordedClients implements AsyncDisposable {
   readonly observations: Observation<KeyValueOperation, KeyValueResponse>[] = [];
@@ -57,7 +57,7 @@ export class RecordedClients implements AsyncDisposable {
     return this.#answered;
   }
 
-  /** The number of operations without an answer. */
+  /** The number of operations without a response. */
   get failed(): number {
     return this.#failed;
   }

@@ -10,7 +10,7 @@ import {
 } from '@quorate/client';
 import type { Guard, KeyValueOperation, KeyValueResponse, Step } from '@quorate/linearizability';
 import type { Executed } from './execute-operation.ts';
-import { answerMsMax, type HistoryConnection } from './history-connection.ts';
+import { type HistoryConnection, responseMsMax } from './history-connection.ts';
 
 type Seen = NonNullable<KeyValueResponse['before']>[number];
 
@@ -19,7 +19,7 @@ export class SdkConnection implements HistoryConnection {
   readonly #client: EtcdClient;
 
   constructor(options: ClientOptions) {
-    this.#client = new EtcdClient({ callTimeoutMs: answerMsMax, ...options });
+    this.#client = new EtcdClient({ callTimeoutMs: responseMsMax, ...options });
   }
 
   async execute({ guards, success, failure }: KeyValueOperation): Promise<Executed> {
@@ -86,14 +86,14 @@ function opOf(step: Step): Op {
   }
 }
 
-function seenBy({ kind }: Step, answer: unknown): Seen {
+function seenBy({ kind }: Step, response: unknown): Seen {
   switch (kind) {
     case 'get':
-      return seen(answer as KeyValue | undefined);
+      return seen(response as KeyValue | undefined);
     case 'put':
-      return seen((answer as { readonly prevKv: KeyValue | undefined }).prevKv);
+      return seen((response as { readonly prevKv: KeyValue | undefined }).prevKv);
     case 'delete':
-      return seen((answer as { readonly prevKvs: readonly KeyValue[] }).prevKvs[0]);
+      return seen((response as { readonly prevKvs: readonly KeyValue[] }).prevKvs[0]);
   }
 }
 

@@ -1,8 +1,8 @@
 const contentTypes: Readonly<Record<string, string>> = { PATCH: 'application/strategic-merge-patch+json' };
 
 /**
- * Sends a request to an API server that needs no credentials. Resolves with the status of the answer, or 0 if there was
- * none.
+ * Sends a request to an API server that needs no credentials. Resolves with the status of the response, or 0 if there
+ * was none.
  */
 export async function askApi(url: string, method: string, body: object, signal?: AbortSignal): Promise<number> {
   try {

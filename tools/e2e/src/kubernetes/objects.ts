@@ -54,20 +54,20 @@ async function ask<Reply>(path: string): Promise<Reply> {
 }
 
 /** What the API server answers for a stored object, in the version in which it is stored. */
-async function answerFor({ apiVersion, kind, namespace, name }: ObjectMetadata): Promise<Answer> {
+async function responseFor({ apiVersion, kind, namespace, name }: ObjectMetadata): Promise<Answer> {
   const version = `${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion}`;
   const { resources } = await ask<{ resources: { kind: string; name: string }[] }>(version);
   const resource = resources.find((each) => each.kind === kind && !each.name.includes('/'));
   return ask(`${version}/${namespace === '' ? '' : `namespaces/${namespace}/`}${resource?.name}/${name}`);
 }
 
-/** Compares a stored object with the API server's answer; again if its controller changes it just then. */
+/** Compares a stored object with the API server's response; again if its controller changes it just then. */
 async function compared(storedKey: string): Promise<object> {
   for (;;) {
     const pair = await client.kv.get(storedKey);
     const metadata = pair && metadataOf(pair.value);
     assert.ok(pair !== undefined && metadata !== undefined, `${storedKey} is an object`);
-    const { metadata: answered, ...rest } = await answerFor(metadata);
+    const { metadata: answered, ...rest } = await responseFor(metadata);
     const { resourceVersion, managedFields, ...shown } = answered;
     if (resourceVersion !== String(pair.modRevision)) continue;
     const yaml = objectToYaml(pair.value) ?? '';

@@ -105,7 +105,7 @@ export class StandInNodes {
     }
   }
 
-  /** Sends a request until it is answered, even if the answer is a refusal. */
+  /** Sends a request until it is answered, even if the response is a refusal. */
   async #retried(method: string, path: string, body: object): Promise<void> {
     while (!this.#aborted.signal.aborted) {
       const status = await this.#send(method, path, body);

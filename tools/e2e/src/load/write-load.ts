@@ -2,7 +2,7 @@ import { type AcknowledgedPut, KvClient } from '../client/kv-client.ts';
 import type { ClientCertificates } from '../client/unary-call.ts';
 
 /** How long to wait for a put to be answered, in milliseconds. After that, it may or may not have taken effect. */
-const answerMsMax = 4000;
+const responseMsMax = 4000;
 
 /** The maximum number of concurrent puts, so that they do not pile up while there is no leader. */
 const underWayMax = 2000;
@@ -104,7 +104,7 @@ export class WriteLoad {
     const client = this.#clients[number % this.#clients.length];
     const key = `${this.#prefix}${number}`;
     try {
-      const put = await client?.put(key, `v${number}`, { deadline: Date.now() + answerMsMax });
+      const put = await client?.put(key, `v${number}`, { deadline: Date.now() + responseMsMax });
       if (put) this.acknowledged.set(key, put);
       for (const wake of [...this.#waiting]) wake();
     } catch {

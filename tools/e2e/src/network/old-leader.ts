@@ -33,12 +33,12 @@ export async function askOldLeader(
   using writing = new KvClient(rest[0]?.endpoint ?? '');
   await writing.put(key, 'new');
   // The operating system accepts the request, because the connection already exists.
-  const answer = asking.range(key).then(
+  const response = asking.range(key).then(
     (found) => found.get(key)?.value ?? '',
     () => 'none',
   );
   old.signal('SIGCONT');
   await sleep(aloneMs);
   network.heal();
-  return await answer;
+  return await response;
 }

@@ -14,7 +14,7 @@ export const storeFaults = {
 } as const;
 export type StoreFault = keyof typeof storeFaults;
 
-const answers: Partial<Record<StoreFault, readonly [status: number, code: string]>> = {
+const responses: Partial<Record<StoreFault, readonly [status: number, code: string]>> = {
   throttled: [503, 'SlowDown'],
   expired: [403, 'ExpiredToken'],
 };
@@ -29,7 +29,7 @@ export class FaultyStore implements AsyncDisposable {
 
   private constructor(storePort: number) {
     this.#storePort = storePort;
-    this.#server = createServer((incoming, outgoing) => this.#answer(incoming, outgoing));
+    this.#server = createServer((incoming, outgoing) => this.#respond(incoming, outgoing));
   }
 
   static async start(storePort: number): Promise<FaultyStore> {
@@ -42,11 +42,11 @@ export class FaultyStore implements AsyncDisposable {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  #answer(incoming: IncomingMessage, outgoing: ServerResponse): void {
+  #respond(incoming: IncomingMessage, outgoing: ServerResponse): void {
     const { fault } = this;
     if (fault !== undefined) this.hits++;
     if (fault === 'silent') return;
-    const [status, code] = (fault && answers[fault]) ?? [];
+    const [status, code] = (fault && responses[fault]) ?? [];
     if (status !== undefined) {
       incoming.resume();
       outgoing.writeHead(status, { 'content-type': 'application/xml' });

@@ -1,5 +1,5 @@
 // Runs three PostgreSQL databases under Patroni on a cluster of three members. Each member in turn is killed, and
-// frozen for longer than Patroni waits for an answer. The databases must accept writes again every time.
+// frozen for longer than Patroni waits for a response. The databases must accept writes again every time.
 //
 //   node --conditions=@quorate/source tools/e2e/src/patroni/main.ts PROGRAMS WORK     called by tools/e2e/patroni.sh
 
@@ -20,8 +20,8 @@ const writesInARow = 5;
 const [programs = '', work = ''] = process.argv.slice(2);
 
 /**
- * Waits for the first primary. On a busy machine, the answer to Patroni's claim to set up the databases can arrive too
- * late. Patroni then takes its own claim for someone else's, and nothing happens until the claim is removed.
+ * Waits for the first primary. On a busy machine, the response to Patroni's claim to set up the databases can arrive
+ * too late. Patroni then takes its own claim for someone else's, and nothing happens until the claim is removed.
  */
 async function started(databases: readonly Database[], cluster: Cluster): Promise<void> {
   for (let second = 1; second < startSecondsMax; second++) {

@@ -78,10 +78,10 @@ export class TraceCollector implements AsyncDisposable {
     this.#server.addService(
       { Export: { path, requestStream: false, responseStream: false, ...coder } },
       {
-        Export: (call: { request: ExportRequest }, answer: (error: null, message: object) => void) => {
+        Export: (call: { request: ExportRequest }, respond: (error: null, message: object) => void) => {
           this.spans.push(...spansIn(call.request));
           this.#onSpans();
-          answer(null, {});
+          respond(null, {});
         },
       },
     );

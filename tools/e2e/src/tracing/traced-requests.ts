@@ -32,7 +32,7 @@ export class TracingClient implements Disposable {
       this.#client.makeUnaryRequest(
         method.path,
         (message: Request) => Buffer.from(method.request.encode(message)),
-        (answer) => method.response.decode(answer),
+        (response) => method.response.decode(response),
         request,
         metadata,
         (error) => (error ? reject(error) : resolve(traceId)),

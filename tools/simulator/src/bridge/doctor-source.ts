@@ -33,7 +33,7 @@ export function doctorSource(cluster: SimulatedCluster): ClusterSource {
     call: <Answer>(path: string, request: object, memberId?: string) =>
       ask(memberId, async (member) => {
         const header = { member_id: `${member.id}`, cluster_id: `${member.clusterId}` };
-        return { header, ...(await answer(member, path, request)) } as Answer;
+        return { header, ...(await respond(member, path, request)) } as Answer;
       }),
     fetchText: (_path, memberId) => ask(memberId, metricsOf),
     keyText: String,
@@ -42,7 +42,7 @@ export function doctorSource(cluster: SimulatedCluster): ClusterSource {
 }
 
 /** The gateway's JSON, as far as the checks of the quorum read it. */
-async function answer(member: Member, path: string, request: object): Promise<object> {
+async function respond(member: Member, path: string, request: object): Promise<object> {
   if (path === 'maintenance/alarm') {
     const list = AlarmRequest.create();
     await member.propose('alarm', list, AlarmRequest.encode(list), asRoot(member));

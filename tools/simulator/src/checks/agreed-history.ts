@@ -84,7 +84,7 @@ export class AgreedHistory {
     else this.#effects.set(kind, new Set([revision]));
   }
 
-  /** An answer said that its request took effect at a revision. Checks that a request of this kind did. */
+  /** A response said that its request took effect at a revision. Checks that a request of this kind did. */
   checkTold(kind: string, revision: number): void {
     if (this.#effects.get(kind)?.has(revision)) return;
     this.#violations.add('answers tell their own revision', `no ${kind} took effect at ${revision}`);

@@ -116,7 +116,7 @@ function checkGate(random: SeededRandom): void {
   }
 }
 
-/** Clients that do not read their answers hold more and more memory. */
+/** Clients that do not read their responses hold more and more memory. */
 function checkBudget(random: SeededRandom): void {
   const bytesMax = 1_000_000;
   const budget = new Budget({ what: 'answers', bytesMax });
@@ -126,7 +126,7 @@ function checkBudget(random: SeededRandom): void {
   for (const holding of small) holding.add(random.below(500));
   for (let client = 0; client < 20; client++) {
     const stalled = holdingOf('stalled');
-    for (let answer = 0; answer < 20; answer++) stalled.add(10_000 + random.below(10_000));
+    for (let response = 0; response < 20; response++) stalled.add(10_000 + random.below(10_000));
     if (budget.bytes > bytesMax)
       throw new Violation('memory stays within its budget', `${budget.bytes} bytes are held`);
   }

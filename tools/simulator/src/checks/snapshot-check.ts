@@ -6,7 +6,7 @@ import type { Violations } from './violation.ts';
 const keptMs = 25_000;
 
 /** How long it takes to tell the leader that a snapshot is installed. Meanwhile, it may send another one. */
-const answerMs = 5;
+const responseMs = 5;
 
 interface BroughtUp {
   readonly by: bigint;
@@ -51,7 +51,7 @@ export class SnapshotCheck {
     const { by, term: before, sentMs = 0, installedMs = Number.NEGATIVE_INFINITY } = this.#members.get(to) ?? {};
     const nowMs = this.#clock.monotonicMs();
     const sinceMs = nowMs - installedMs;
-    const isSoon = sinceMs > answerMs && sinceMs < keptMs;
+    const isSoon = sinceMs > responseMs && sinceMs < keptMs;
     // The leader keeps no entries for a member that is out of reach, also while that one still installs the first.
     if (by === from && before === term && isSoon && connectedSinceMs <= sentMs) {
       this.#violations.add(

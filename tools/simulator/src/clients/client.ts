@@ -10,8 +10,8 @@ import { textOf } from '../model/key-model.ts';
 import { exchange } from './exchange.ts';
 import type { Observed } from './observed.ts';
 
-/** How long a client waits for an answer, in milliseconds of true time. */
-const answerMsMax = 9_000;
+/** How long a client waits for a response, in milliseconds of true time. */
+const responseMsMax = 9_000;
 
 /** A client cancels one in so many calls, unless the response is quicker. */
 const impatienceOdds = 25;
@@ -142,7 +142,7 @@ export abstract class Client {
   }
 
   /** Sends a request to its current member. After a failure, switches to another. */
-  protected async ask<T>(action: (member: Member) => T | Promise<T>, withinMs = answerMsMax): Promise<T> {
+  protected async ask<T>(action: (member: Member) => T | Promise<T>, withinMs = responseMsMax): Promise<T> {
     const { clock } = this.cluster;
     const machine = this.endpoint;
     try {

@@ -1,7 +1,7 @@
 import type { KeyValueOperation, Step } from '@quorate/linearizability';
-import { checkAnswer } from '../checks/check-answer.ts';
+import { checkResponse } from '../checks/check-response.ts';
 import { Client, isRefusal } from './client.ts';
-import { carryOut, isReadOnly, type KeyAnswer } from './key-requests.ts';
+import { carryOut, isReadOnly, type KeyResponse } from './key-requests.ts';
 
 const groups = ['p', 'q', 'r'] as const;
 
@@ -25,7 +25,7 @@ export class KeyClient extends Client {
     const floor = this.observed.newestRevision;
     try {
       const answer = await carryOut((name, fields) => this.call(name, fields), operation, serializable);
-      checkAnswer(this.cluster.history, { operation, answer, serializable, floor, who: this.name });
+      checkResponse(this.cluster.history, { operation, answer, serializable, floor, who: this.name });
       if (serializable) return;
       this.observed.heard(answer.revision);
       const returned = this.observed.nextMoment();
@@ -52,7 +52,7 @@ export class KeyClient extends Client {
     }
   }
 
-  #learn({ success, failure }: KeyValueOperation, { response }: KeyAnswer): void {
+  #learn({ success, failure }: KeyValueOperation, { response }: KeyResponse): void {
     for (const [at, step] of (response.succeeded ? success : failure).entries()) {
       const before = response.before[at]?.version ?? 0;
       this.#versions.set(step.key, step.kind === 'put' ? before + 1 : step.kind === 'delete' ? 0 : before);

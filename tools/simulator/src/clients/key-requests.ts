@@ -19,8 +19,8 @@ export interface FullResponse extends KeyValueResponse {
   readonly before: readonly (Version | undefined)[];
 }
 
-/** An answer and its revision. */
-export interface KeyAnswer {
+/** A response and its revision. */
+export interface KeyResponse {
   readonly revision: number;
   readonly response: FullResponse;
 }
@@ -34,7 +34,7 @@ export function isReadOnly({ success, failure }: KeyValueOperation): boolean {
 export type Call = <Name extends MethodName>(name: Name, fields: Partial<RequestOf<Name>>) => Promise<ResponseOf<Name>>;
 
 /** Runs an operation: a single step as a plain request, anything else as a txn. */
-export async function carryOut(call: Call, operation: KeyValueOperation, serializable: boolean): Promise<KeyAnswer> {
+export async function carryOut(call: Call, operation: KeyValueOperation, serializable: boolean): Promise<KeyResponse> {
   const { guards, success } = operation;
   const only = guards.length === 0 && success.length === 1 ? success[0] : undefined;
   const response = await (only === undefined

@@ -7,8 +7,8 @@ export interface KeyObservation extends Observation<KeyValueOperation, KeyValueR
 }
 
 /**
- * Everything that all clients together have seen: the order of their events, the answers, and the latest revision that
- * any client knows of. A later request must not return anything older than that revision.
+ * Everything that all clients together have seen: the order of their events, the responses, and the latest revision
+ * that any client knows of. A later request must not return anything older than that revision.
  */
 export class Observed {
   readonly operations: KeyObservation[] = [];

@@ -16,7 +16,7 @@ export interface Life {
   /** Takes the place of `member` once it accepts no more calls. It still finishes those that it has. */
   stopping?: Member;
   endpoint: NetworkProcess | undefined;
-  /** Calls waiting for an answer from this process. They are notified if it dies. */
+  /** Calls waiting for a response from this process. They are notified if it dies. */
   readonly callers: Set<(error: Error) => void>;
   /** Whether its disk has had a fault during this run, so that the process may end by itself. */
   hadDiskFault: boolean;

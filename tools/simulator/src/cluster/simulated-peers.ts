@@ -108,7 +108,7 @@ export class SimulatedPeers implements Peers {
 
   readonly hashOf: Peers['hashOf'] = (urls, _asker, question, timeoutMs) =>
     this.#ask(urls, timeoutMs, (member) =>
-      typeof question === 'number' ? member.hashForPeer(question) : member.agreement.answer(question),
+      typeof question === 'number' ? member.hashForPeer(question) : member.agreement.respond(question),
     );
 
   async *fetchDatabase(urls: readonly string[], request: DatabaseRequest, signal: AbortSignal) {
@@ -133,7 +133,7 @@ export class SimulatedPeers implements Peers {
     return this.#call(urls, timeoutMs, false, async (callee) => question(servingIn(callee)));
   }
 
-  #call<T>(urls: readonly string[], timeoutMs: number, mayRepeat: boolean, answer: (callee: Life) => Promise<T>) {
+  #call<T>(urls: readonly string[], timeoutMs: number, mayRepeat: boolean, respond: (callee: Life) => Promise<T>) {
     const { network, clock } = this.#cluster;
     const [from, to, own] = [this.#machine, this.#cluster.byUrls(urls), this.#life.clock];
     const { promise, resolve, reject } = Promise.withResolvers<T>();
@@ -148,7 +148,7 @@ export class SimulatedPeers implements Peers {
       travel(from, to, () => {
         const callee = to.life;
         callee?.clock.run(() => {
-          const answered = answer(callee);
+          const answered = respond(callee);
           const end = () => (from.failingRequests > 0 ? reject(new Error('connection lost')) : resolve(answered));
           const back = () => travel(to, from, () => own.run(end));
           answered.then(back, back);

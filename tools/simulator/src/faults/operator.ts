@@ -243,7 +243,7 @@ export class Operator {
     return undefined;
   }
 
-  /** Calls a running member. Returns true if that succeeded, or if the answer is that it was done before. */
+  /** Calls a running member. Returns true if that succeeded, or if the response is that it was done before. */
   async #attempt(action: (member: Member) => Promise<unknown>, doneCode?: string): Promise<boolean> {
     const { running, trace } = this.#cluster;
     const machine = running[this.#random.below(Math.max(1, running.length))];

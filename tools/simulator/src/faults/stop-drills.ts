@@ -16,7 +16,7 @@ const put = PutRequest.create({ key: Buffer.from('stop drill') });
 
 /**
  * Asks `doctor` which member can be stopped, while faults that are hard to see persist. After a yes, it stops that
- * member, and the rest must serve. Without a fault, the answer must be yes for all.
+ * member, and the rest must serve. Without a fault, the response must be yes for all.
  */
 export class StopDrills {
   readonly #cluster: SimulatedCluster;

@@ -11,8 +11,8 @@ import type { SimulatedCluster } from '../cluster/simulated-cluster.ts';
 import type { ProxyFlags, SimulatedProxy } from './simulated-proxy.ts';
 import { SimulatedUpstream } from './simulated-upstream.ts';
 
-/** How long a client waits for an answer, in milliseconds. */
-const answerMsMax = 5_000;
+/** How long a client waits for a response, in milliseconds. */
+const responseMsMax = 5_000;
 
 /** What the clients of a run share. */
 export interface ProxyRun extends WorkloadParts {
@@ -100,7 +100,7 @@ export abstract class ProxyClient {
   protected async call<Request, Response>(
     method: MethodDescriptor<Request, Response>,
     request: Partial<Request>,
-    timeoutMs: number = answerMsMax,
+    timeoutMs: number = responseMsMax,
   ): Promise<Response | undefined> {
     const signal = timeoutSignal(timeoutMs, this.#process.clock);
     try {

@@ -1,8 +1,8 @@
 import type { KeyValueOperation, Step } from '@quorate/linearizability';
 import type { MethodDescriptor } from '@quorate/protocol';
-import { checkAnswer } from '../checks/check-answer.ts';
+import { checkResponse } from '../checks/check-response.ts';
 import { Violation } from '../checks/violation.ts';
-import { type Call, carryOut, isReadOnly, type KeyAnswer } from '../clients/key-requests.ts';
+import { type Call, carryOut, isReadOnly, type KeyResponse } from '../clients/key-requests.ts';
 import { api, type MethodName } from '../model/api.ts';
 import { ProxyClient } from './proxy-client.ts';
 
@@ -73,7 +73,7 @@ export class ProxyKeyClient extends ProxyClient {
     }
     this.tell(() => `is answered at revision ${given.revision}: ${given.response.before.map((each) => each?.version)}`);
     const answer = serializable ? given : this.#asOfRequest(success, given, floor);
-    checkAnswer(this.cluster.history, { operation, answer, serializable, floor, who });
+    checkResponse(this.cluster.history, { operation, answer, serializable, floor, who });
     const isOrdered = (this.run.flags.ordersReads || !serializable) && told.starts === this.proxy.starts;
     if (isOrdered && given.revision < told.revision) {
       throw new Violation('ordered reads never go back', `${who} gets ${given.revision} after ${told.revision}`);
@@ -88,18 +88,18 @@ export class ProxyKeyClient extends ProxyClient {
   }
 
   /** The header of a leased key has only what its proxy has seen. It must still be current when it is asked for. */
-  #asOfRequest([step, ...more]: readonly Step[], answer: KeyAnswer, floor: number): KeyAnswer {
+  #asOfRequest([step, ...more]: readonly Step[], response: KeyResponse, floor: number): KeyResponse {
     const mayBeLeased = this.run.flags.leasingPrefix !== '' && step?.kind === 'get' && more.length === 0;
-    if (!mayBeLeased || answer.revision >= floor) return answer;
+    if (!mayBeLeased || response.revision >= floor) return response;
     const { history } = this.cluster;
-    if (history.keyAt(step.key, answer.revision) === history.keyAt(step.key, floor))
-      return { ...answer, revision: floor };
-    const detail = `${this.name} gets ${step.key} as of ${answer.revision}, but it had changed by ${floor}`;
+    if (history.keyAt(step.key, response.revision) === history.keyAt(step.key, floor))
+      return { ...response, revision: floor };
+    const detail = `${this.name} gets ${step.key} as of ${response.revision}, but it had changed by ${floor}`;
     throw new Violation('a leased key is never stale', detail);
   }
 
   /** Sends the keys without the namespace. Resolves with undefined if the call fails. */
-  async #carryOut(steps: readonly Step[], serializable: boolean): Promise<KeyAnswer | undefined> {
+  async #carryOut(steps: readonly Step[], serializable: boolean): Promise<KeyResponse | undefined> {
     const success = steps.map((step) => ({ ...step, key: Buffer.from(this.toProxy(step.key)).toString() }));
     let hasFailed = false;
     const call = async (name: MethodName, request: object) => {
@@ -108,7 +108,7 @@ export class ProxyKeyClient extends ProxyClient {
       hasFailed = response === undefined;
       return response ?? method.response.create();
     };
-    const answer = await carryOut(call as Call, { guards: [], success, failure: [] }, serializable);
-    return hasFailed ? undefined : answer;
+    const reply = await carryOut(call as Call, { guards: [], success, failure: [] }, serializable);
+    return hasFailed ? undefined : reply;
   }
 }

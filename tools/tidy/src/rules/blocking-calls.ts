@@ -49,9 +49,7 @@ export function blockingCalls(repository: Repository): Finding[] {
     if (!/Sync\b|Atomics|blocking/.test(text)) continue;
     const code = blankComments(text);
     const file = basename(path);
-    const imported = /\{([^}]*)\} from '(?:@quorate\/node-ports\/blocking|\.\/blocking-calls\.ts)'/.exec(
-      text,
-    );
+    const imported = /\{([^}]*)\} from '(?:@quorate\/node-ports\/blocking|\.\/blocking-calls\.ts)'/.exec(text);
     const own = entries.filter(({ name }) => imported?.[1]?.match(/\w+/g)?.includes(name));
     for (const { name, users } of own) {
       used.add(`${name} ${file}`);

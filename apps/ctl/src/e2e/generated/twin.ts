@@ -214,8 +214,8 @@ export class Twin {
     const options = { method: 'POST', headers: token ? { authorization: token } : {} };
     const call = request(`${this.member.endpoint}/v3/${method}`, options).end(JSON.stringify(body));
     const [response] = await once(call, 'response');
-    const answer = await text(response);
-    if (response.statusCode !== 200) throw new Error(`${method}: ${answer}`);
-    return JSON.parse(answer);
+    const reply = await text(response);
+    if (response.statusCode !== 200) throw new Error(`${method}: ${reply}`);
+    return JSON.parse(reply);
   }
 }

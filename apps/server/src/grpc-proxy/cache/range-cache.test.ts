@@ -24,7 +24,7 @@ async function afterConcurrentReads(ranges = [['k', '']]) {
   const call = { header: () => undefined } as unknown as Call;
   for (const range of ranges) {
     const request = RangeRequest.encode(RangeRequest.create({ ...keysOf(range), serializable: true }));
-    await Promise.all(Array.from({ length: 10 }, () => cache.answer(request, call, async () => response)));
+    await Promise.all(Array.from({ length: 10 }, () => cache.respond(request, call, async () => response)));
   }
   await vi.advanceTimersByTimeAsync(0);
   return { member, hub, cache };

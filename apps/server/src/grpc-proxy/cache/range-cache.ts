@@ -9,14 +9,14 @@ import type { SharedWatches } from '../watch/shared-watches.ts';
 const { Put, DeleteRange, Txn } = services['etcdserverpb.KV'];
 
 /** The same number as in etcd's proxy. */
-const answersMax = 2_048;
+const responsesMax = 2_048;
 
 /** Longer requests and answers are not cached, because they would displace many others. */
 const requestBytesMax = 1_024;
-const answerBytesMax = 64 * 1_024;
+const responseBytesMax = 64 * 1_024;
 
 /**
- * Maximum age of an answer in milliseconds. When authentication is switched on, callers without a token may lose their
+ * Maximum age of a response in milliseconds. When authentication is switched on, callers without a token may lose their
  * permission to read, and the watch does not report this.
  */
 const ageMsMax = 10_000;
@@ -25,7 +25,7 @@ const ageMsMax = 10_000;
 const ofRanges = '';
 
 /**
- * Caches the answers to repeated serializable reads. An answer is kept as long as a watch reports no change to its
+ * Caches the responses to repeated serializable reads. A response is kept as long as a watch reports no change to its
  * range, no matter who writes. Callers with a token are not served from the cache, because the members must check what
  * they may read.
  */
@@ -33,10 +33,10 @@ export class RangeCache {
   readonly #hub: SharedWatches;
   bytesMax: number;
   #bytes = 0;
-  readonly #answers = new Map<string, CachedAnswer>();
-  /** The IDs of the answers, by `groupOf` their keys, so that a put need not look at all of them. */
+  readonly #responses = new Map<string, CachedResponse>();
+  /** The IDs of the responses, by `groupOf` their keys, so that a put need not look at all of them. */
   readonly #groups = new Map<string, Set<string>>();
-  /** Requests that arrived once. Only a second one makes it worthwhile to watch the range and keep the answer. */
+  /** Requests that arrived once. Only a second one makes it worthwhile to watch the range and keep the response. */
   readonly #seen = new Set<string>();
   hits = 0;
   misses = 0;
@@ -48,28 +48,28 @@ export class RangeCache {
   }
 
   get size(): number {
-    return this.#answers.size;
+    return this.#responses.size;
   }
 
   /** Answers a request from the cache, or else by calling `ask`. */
-  async answer(raw: Uint8Array, call: Call, ask: () => Promise<Uint8Array>): Promise<Uint8Array> {
+  async respond(raw: Uint8Array, call: Call, ask: () => Promise<Uint8Array>): Promise<Uint8Array> {
     if (raw.length > requestBytesMax || credentialsOf(call).length > 0) return ask();
     const request = RangeRequest.decode(raw);
     if (!request.serializable || request.revision !== 0) return ask();
     const id = Buffer.from(raw).toString('latin1');
-    const known = this.#answers.get(id);
+    const known = this.#responses.get(id);
     if (known?.isCurrent) {
       this.hits++;
       return known.bytes;
     }
     this.misses++;
-    const answer = await ask();
-    if (known === undefined || this.#answers.get(id) !== known) this.#keep(id, request, answer);
-    return answer;
+    const response = await ask();
+    if (known === undefined || this.#responses.get(id) !== known) this.#keep(id, request, response);
+    return response;
   }
 
   /**
-   * Drops the answers that a write through this proxy has changed, so that its client does not read the old value
+   * Drops the responses that a write through this proxy has changed, so that its client does not read the old value
    * before the watch reports the change.
    */
   written(path: string, request: Uint8Array): void {
@@ -78,50 +78,50 @@ export class RangeCache {
       const groups = group === ofRanges ? this.#groups.keys() : [group, ofRanges];
       for (const each of groups) {
         for (const id of this.#groups.get(each) ?? []) {
-          if (overlap(range, (this.#answers.get(id) as CachedAnswer).keys)) this.#forget(id);
+          if (overlap(range, (this.#responses.get(id) as CachedResponse).keys)) this.#forget(id);
         }
       }
     }
   }
 
   clear(): void {
-    for (const id of [...this.#answers.keys()]) this.#forget(id);
+    for (const id of [...this.#responses.keys()]) this.#forget(id);
   }
 
-  #keep(id: string, { key, rangeEnd }: RangeRequest, answer: Uint8Array): void {
-    if (answer.length > answerBytesMax) return;
+  #keep(id: string, { key, rangeEnd }: RangeRequest, response: Uint8Array): void {
+    if (response.length > responseBytesMax) return;
     if (!this.#seen.delete(id)) {
       this.#seen.add(id);
-      if (this.#seen.size > answersMax) this.#seen.delete(oldest(this.#seen));
+      if (this.#seen.size > responsesMax) this.#seen.delete(oldest(this.#seen));
       return;
     }
-    // A concurrent read may have kept its answer meanwhile.
+    // A concurrent read may have kept its response meanwhile.
     this.#forget(id);
     // Both are views of the larger buffers that the connections received, so the cache keeps copies.
     const keys = { key: Uint8Array.from(key), rangeEnd: Uint8Array.from(rangeEnd) };
-    const cached = new CachedAnswer(this.#hub, keys, Uint8Array.from(answer), () => {
-      if (this.#answers.get(id) === cached) this.#forget(id);
+    const cached = new CachedResponse(this.#hub, keys, Uint8Array.from(response), () => {
+      if (this.#responses.get(id) === cached) this.#forget(id);
     });
-    this.#answers.set(id, cached);
+    this.#responses.set(id, cached);
     const group = groupOf(keys);
     this.#groups.set(group, (this.#groups.get(group) ?? new Set<string>()).add(id));
     this.#bytes += bytesOf(id, cached);
-    while (this.#answers.size > answersMax || this.#bytes > this.bytesMax) this.#forget(oldest(this.#answers));
-    if (this.#answers.get(id) !== cached) return;
+    while (this.#responses.size > responsesMax || this.#bytes > this.bytesMax) this.#forget(oldest(this.#responses));
+    if (this.#responses.get(id) !== cached) return;
     this.#hub.join(cached);
     cached.watch?.askProgress();
   }
 
   #forget(id: string): void {
-    const answer = this.#answers.get(id);
-    this.#answers.delete(id);
-    if (answer === undefined) return;
-    const group = groupOf(answer.keys);
+    const response = this.#responses.get(id);
+    this.#responses.delete(id);
+    if (response === undefined) return;
+    const group = groupOf(response.keys);
     const ids = this.#groups.get(group);
     if (ids?.delete(id) && ids.size === 0) this.#groups.delete(group);
-    this.#bytes -= bytesOf(id, answer);
-    answer.expiry.cancel();
-    this.#hub.leave(answer);
+    this.#bytes -= bytesOf(id, response);
+    response.expiry.cancel();
+    this.#hub.leave(response);
   }
 }
 
@@ -147,7 +147,7 @@ function groupOf({ key, rangeEnd }: KeyRange): string {
   return rangeEnd.length > 0 ? ofRanges : Buffer.from(key).toString('latin1');
 }
 
-function bytesOf(id: string, { bytes }: CachedAnswer): number {
+function bytesOf(id: string, { bytes }: CachedResponse): number {
   return id.length + bytes.length;
 }
 
@@ -156,21 +156,21 @@ function oldest(ids: Iterable<string> | Map<string, unknown>): string {
   return id;
 }
 
-/** An answer that follows the events of its range, and is dropped at the first one. */
-class CachedAnswer implements Follower {
+/** A response that follows the events of its range, and is dropped at the first one. */
+class CachedResponse implements Follower {
   readonly keys: KeyRange;
   readonly bytes: Uint8Array;
   readonly range: Follower['range'];
   readonly credentials = [];
   readonly isOpen = true;
-  /** Ends the watch of an answer that nobody asks for any more. */
+  /** Ends the watch of a response that nobody asks for any more. */
   readonly expiry: Timer;
   readonly #end: () => void;
   readonly #clock: TimerClock;
   readonly #sinceMs: number;
   next: number;
   watch: FollowedWatch | undefined;
-  /** Whether a member has confirmed that nothing has changed since the answer. */
+  /** Whether a member has confirmed that nothing has changed since the response. */
   #isConfirmed = false;
 
   constructor(hub: SharedWatches, keys: KeyRange, bytes: Uint8Array, end: () => void) {

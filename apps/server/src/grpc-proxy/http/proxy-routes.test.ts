@@ -14,8 +14,8 @@ it('members that do not answer are reported in the words of etcd', async () => {
   const itself = new OwnConnection('', undefined);
   const routes = proxyRoutes({ upstream: silent, itself, origins: () => [], metrics: () => '' });
   for (const path of ['/health', '/proxy/health']) {
-    const answer = await routes.handle({ method: 'GET', path } as HttpRequest);
-    expect(answer.status).toBe(503);
-    expect(String(answer.body)).toContain('{"health":"false","reason":"GET ERROR:context deadline exceeded"}');
+    const response = await routes.handle({ method: 'GET', path } as HttpRequest);
+    expect(response.status).toBe(503);
+    expect(String(response.body)).toContain('{"health":"false","reason":"GET ERROR:context deadline exceeded"}');
   }
 });

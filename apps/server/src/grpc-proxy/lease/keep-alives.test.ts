@@ -1,5 +1,5 @@
 import { hostRuntime } from '@quorate/client-core';
-import type { AnswerHandler } from '@quorate/grpc-server/client';
+import type { ReplyHandler } from '@quorate/grpc-server/client';
 import { LeaseKeepAliveResponse } from '@quorate/protocol';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Upstream } from '../../upstream/upstream.ts';
@@ -7,8 +7,8 @@ import { KeepAlives } from './keep-alives.ts';
 
 it('a renewal is not answered by one that was sent before it, but those that wait share the next', async () => {
   const write = vi.fn();
-  let member: AnswerHandler | undefined;
-  const stream = async (_path: string, _caller: unknown, handler: AnswerHandler) => {
+  let member: ReplyHandler | undefined;
+  const stream = async (_path: string, _caller: unknown, handler: ReplyHandler) => {
     member = handler;
     return { write };
   };
@@ -37,14 +37,14 @@ it('a renewal goes to the next member if one is silent', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   onTestFinished(() => void vi.useRealTimers());
   const silent = { write() {}, cancel: vi.fn() };
-  const answer = LeaseKeepAliveResponse.encode(LeaseKeepAliveResponse.create({ id: 5n, ttl: 5 }));
+  const response = LeaseKeepAliveResponse.encode(LeaseKeepAliveResponse.create({ id: 5n, ttl: 5 }));
   const stream = vi
-    .fn(async (_path: string, _caller: unknown, { message }: AnswerHandler) => ({ write: () => message(answer) }))
+    .fn(async (_path: string, _caller: unknown, { message }: ReplyHandler) => ({ write: () => message(response) }))
     .mockResolvedValueOnce(silent);
   const renewed = vi.fn();
   void new KeepAlives({ stream, runtime: hostRuntime } as unknown as Upstream).renew(5n, []).then(renewed);
   await vi.advanceTimersByTimeAsync(2_000);
-  expect([renewed.mock.calls, silent.cancel.mock.calls.length]).toEqual([[[answer]], 1]);
+  expect([renewed.mock.calls, silent.cancel.mock.calls.length]).toEqual([[[response]], 1]);
 });
 
 it.each([
@@ -53,10 +53,10 @@ it.each([
 ])('a renewal %s', async (_, bytesPerMs, cancels) => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   onTestFinished(() => void vi.useRealTimers());
-  const answer = LeaseKeepAliveResponse.encode(LeaseKeepAliveResponse.create({ id: 5n, ttl: 60 }));
+  const response = LeaseKeepAliveResponse.encode(LeaseKeepAliveResponse.create({ id: 5n, ttl: 60 }));
   const cancel = vi.fn();
-  const stream = async (_path: string, _caller: unknown, { message }: AnswerHandler) => ({
-    write: () => setTimeout(() => message(answer), 20_000),
+  const stream = async (_path: string, _caller: unknown, { message }: ReplyHandler) => ({
+    write: () => setTimeout(() => message(response), 20_000),
     cancel,
     get connectionBytesReceived() {
       return 1e9 + bytesPerMs * performance.now();
@@ -65,5 +65,5 @@ it.each([
   const keepAlives = new KeepAlives({ stream, runtime: hostRuntime } as unknown as Upstream);
   const renewed = keepAlives.renew(5n, []).catch(() => undefined);
   await vi.advanceTimersByTimeAsync(20_000);
-  expect([await renewed, cancel.mock.calls.length]).toEqual([cancels === 0 ? answer : undefined, cancels]);
+  expect([await renewed, cancel.mock.calls.length]).toEqual([cancels === 0 ? response : undefined, cancels]);
 });

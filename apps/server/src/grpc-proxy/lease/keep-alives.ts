@@ -23,7 +23,7 @@ const silenceMsMax = 1_500;
 /** How many members are tried for a renewal, because the connection to the first may just have been lost. */
 const attemptsMax = 3;
 
-/** Renews the leases of all clients over shared streams. Renewals of a lease that wait together share an answer. */
+/** Renews the leases of all clients over shared streams. Renewals of a lease that wait together share a response. */
 export class KeepAlives {
   readonly #upstream: Upstream;
   readonly #lanes = new Map<string, Set<Lane>>();
@@ -37,7 +37,7 @@ export class KeepAlives {
     return [...this.#lanes.values()].reduce((sum, { size }) => sum + size, 0);
   }
 
-  /** Resolves with the member's answer as received. Rejects with the member's error. */
+  /** Resolves with the member's response as received. Rejects with the member's error. */
   async renew(id: bigint, headers: readonly HeaderField[]): Promise<Uint8Array> {
     for (let attempt = 1; ; attempt++) {
       try {
@@ -109,7 +109,7 @@ class Lane {
     );
   }
 
-  /** The leases about which the member owes an answer. */
+  /** The leases about which the member owes a response. */
   get owed(): Pick<ReadonlySet<bigint>, 'has' | 'size'> {
     return this.#sent;
   }
@@ -140,7 +140,7 @@ class Lane {
   #endAfter(ms: number): void {
     this.#bytesBefore = this.#call?.connectionBytesReceived ?? 0;
     const end = () => {
-      // The answers may be waiting behind a download that fills a slow link, and so would those of a new stream.
+      // The responses may be waiting behind a download that fills a slow link, and so would those of a new stream.
       const bytes = (this.#call?.connectionBytesReceived ?? 0) - this.#bytesBefore;
       if (this.#sent.size > 0 && transferMsMax(bytes) >= ms / 2) return this.#endAfter(ms);
       this.#stream.then((stream) => stream.cancel()).catch(() => undefined);

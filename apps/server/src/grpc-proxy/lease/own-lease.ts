@@ -84,7 +84,7 @@ export class OwnLease {
   }
 
   /**
-   * Renews a lease until it has expired or is revoked. Once it was in doubt, a late answer does not bring it back,
+   * Renews a lease until it has expired or is revoked. Once it was in doubt, a late response does not bring it back,
    * because its users have ignored what concerned it meanwhile.
    */
   async #keep(id: bigint): Promise<void> {
@@ -99,15 +99,15 @@ export class OwnLease {
       const answered = new Changes(this.#clock);
       const waited = answered.next(this.#times.lostMs - askedMs, signal).then(() => undefined);
       // Unreachable members may return before the lease expires.
-      const answer = await Promise.race([keepAlives.renew(id, []), waited]).catch(() => undefined);
+      const response = await Promise.race([keepAlives.renew(id, []), waited]).catch(() => undefined);
       answered.announce();
-      failures = answer === undefined ? failures + 1 : 0;
-      if (answer === undefined || !isKept()) continue;
-      const { ttl } = LeaseKeepAliveResponse.decode(answer);
+      failures = response === undefined ? failures + 1 : 0;
+      if (response === undefined || !isKept()) continue;
+      const { ttl } = LeaseKeepAliveResponse.decode(response);
       if (ttl <= 0) return;
       this.#times = leaseTimes(askedMs, ttl);
     }
-    // The lease ends before the answer arrives.
+    // The lease ends before the response arrives.
     this.#id = undefined;
     const caller = { headers: [], timeoutMs: revokeMsMax, signal: timeoutSignal(revokeMsMax, this.#clock) };
     await upstream.ask(LeaseRevoke, { id }, caller).catch(() => undefined);

@@ -81,7 +81,7 @@ export class Leasing implements Follower {
   }
 
   /** Answers a KV call. Callers with a token read from members, which know their permissions. */
-  async answer(path: string, raw: Uint8Array, caller: ForwardedCaller, hasToken: boolean): Promise<Uint8Array> {
+  async respond(path: string, raw: Uint8Array, caller: ForwardedCaller, hasToken: boolean): Promise<Uint8Array> {
     const { writes } = this.#keys;
     if (path === Put.path) return Put.response.encode(await writes.put(Put.request.decode(raw), caller));
     if (path === DeleteRange.path) {
@@ -145,8 +145,8 @@ export class Leasing implements Follower {
  * An owned key is unchanged at every revision that was known before the read. Clients go on to read or watch at the
  * revision in the header, where an old one would show them old values of other keys.
  */
-function asOf(revision: number, answer: Uint8Array): Uint8Array {
-  const header = headerOf(answer);
-  if (header === undefined || header.revision >= revision) return answer;
-  return RangeResponse.encode({ ...RangeResponse.decode(answer), header: { ...header, revision } });
+function asOf(revision: number, response: Uint8Array): Uint8Array {
+  const header = headerOf(response);
+  if (header === undefined || header.revision >= revision) return response;
+  return RangeResponse.encode({ ...RangeResponse.decode(response), header: { ...header, revision } });
 }

@@ -50,8 +50,8 @@ async function grant(leases: LeaseSpace, raw: Uint8Array, send: Send): Promise<U
   }
 }
 
-function ownOnly(leases: LeaseSpace, answer: Uint8Array): Uint8Array {
-  const response = LeaseLeases.response.decode(answer);
+function ownOnly(leases: LeaseSpace, reply: Uint8Array): Uint8Array {
+  const response = LeaseLeases.response.decode(reply);
   return LeaseLeases.response.encode({ ...response, leases: response.leases.filter(({ id }) => leases.has(id)) });
 }
 

@@ -20,29 +20,29 @@ const keyTag = fieldTag(KeyValue, 'key');
 const sliceBytes = knob('translatedSliceBytes', 256 * 1024, 50);
 
 /**
- * Removes the first `prefixBytes` from every key in the answer to a range request. It works in slices, so that an
+ * Removes the first `prefixBytes` from every key in the response to a range request. It works in slices, so that an
  * answer of a hundred megabytes does not delay other calls. Values are copied without being decoded.
  */
-export function* leaveRange(answer: Uint8Array, prefixBytes: number): Computation<Uint8Array> {
-  // The answer can only become shorter.
-  const out = Buffer.allocUnsafe(answer.length);
+export function* leaveRange(response: Uint8Array, prefixBytes: number): Computation<Uint8Array> {
+  // The response can only become shorter.
+  const out = Buffer.allocUnsafe(response.length);
   let written = 0;
   let sliceEnd = sliceBytes.max;
-  for (let position = 0; position < answer.length; ) {
+  for (let position = 0; position < response.length; ) {
     if (position >= sliceEnd) {
       yield;
       sliceEnd = position + sliceBytes.max;
     }
     const start = position;
-    const tag = readTag(answer, position, answer.length);
+    const tag = readTag(response, position, response.length);
     position = cursor.position;
     if (tag === pairsTag) {
-      const length = readLength(answer, position, answer.length);
+      const length = readLength(response, position, response.length);
       position = cursor.position + length;
-      written = writePair(answer.subarray(position - length, position), prefixBytes, out, written);
+      written = writePair(response.subarray(position - length, position), prefixBytes, out, written);
     } else {
-      position = skipField(answer, position, answer.length, tag);
-      written = copyBytes(out, written, answer.subarray(start, position));
+      position = skipField(response, position, response.length, tag);
+      written = copyBytes(out, written, response.subarray(start, position));
     }
   }
   return out.subarray(0, written);

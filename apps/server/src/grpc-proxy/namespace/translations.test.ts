@@ -48,8 +48,8 @@ describe('in a namespace', () => {
     ['p0', '\0', []],
   ])('a permission from %j to %j shows as %j', (key, rangeEnd, shown) => {
     const { path, response } = services['etcdserverpb.Auth'].RoleGet;
-    const answer = response.create({ perm: [{ permType: 0, key: bytes(key), rangeEnd: bytes(rangeEnd) }] });
-    const { perm } = response.decode(of(path).leave(response.encode(answer)));
+    const reply = response.create({ perm: [{ permType: 0, key: bytes(key), rangeEnd: bytes(rangeEnd) }] });
+    const { perm } = response.decode(of(path).leave(response.encode(reply)));
     expect(perm.map((each) => [each.key, each.rangeEnd].map((name) => Buffer.from(name).toString()))).toEqual(shown);
   });
 
@@ -68,16 +68,18 @@ describe('in a namespace', () => {
     expect(entered).toContain('p/a');
     expect(entered).toContain('p/deep');
     const range = RangeResponse.create({ kvs: [pair('p/a')] });
-    const answer = TxnResponse.create({ responses: [{ response: { case: 'responseRange', value: range } }] });
-    const left = Buffer.from(of(Txn.path).leave(TxnResponse.encode(answer))).toString('latin1');
+    const response = TxnResponse.create({ responses: [{ response: { case: 'responseRange', value: range } }] });
+    const left = Buffer.from(of(Txn.path).leave(TxnResponse.encode(response))).toString('latin1');
     expect(left).not.toContain('p/');
   });
 
   it('a long answer translated in slices is the same', async () => {
     const kvs = Array.from({ length: 20_000 }, (_, index) => pair(`p/${'k'.repeat(index % 200)}${index}`));
     const header = ResponseHeader.create({ revision: 9 });
-    const answer = RangeResponse.encode(RangeResponse.create({ header, kvs, more: true, count: 30_000 }));
+    const response = RangeResponse.encode(RangeResponse.create({ header, kvs, more: true, count: 30_000 }));
     const { leave, leaveInSlices } = of(Range.path);
-    expect(Buffer.compare(leaveInSlices ? allAtOnce(leaveInSlices(answer)) : new Uint8Array(0), leave(answer))).toBe(0);
+    expect(
+      Buffer.compare(leaveInSlices ? allAtOnce(leaveInSlices(response)) : new Uint8Array(0), leave(response)),
+    ).toBe(0);
   });
 });

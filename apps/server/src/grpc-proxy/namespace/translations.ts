@@ -12,7 +12,7 @@ import { leaveRange } from './leave-range.ts';
 
 /** Translates a method's encoded messages into a key space and back. */
 export interface RawTranslation extends Translation<Uint8Array, Uint8Array> {
-  /** Like `leave`, for answers that may be very long. */
+  /** Like `leave`, for responses that may be very long. */
   readonly leaveInSlices?: (message: Uint8Array) => Computation<Uint8Array>;
 }
 
@@ -24,7 +24,7 @@ export function translations(space: KeySpace): ReadonlyMap<string, RawTranslatio
   const kv = kvInKeySpace(space);
   const range = {
     ...raw(Range, kv.range),
-    leaveInSlices: (answer: Uint8Array) => leaveRange(answer, space.prefix.length),
+    leaveInSlices: (response: Uint8Array) => leaveRange(response, space.prefix.length),
   };
   return new Map<string, RawTranslation>([
     [Range.path, range],

@@ -1,6 +1,6 @@
 import { hostRuntime } from '@quorate/client-core';
 import { RpcError, StatusCode } from '@quorate/grpc-server';
-import type { AnswerHandler, UpstreamCall } from '@quorate/grpc-server/client';
+import type { ReplyHandler, UpstreamCall } from '@quorate/grpc-server/client';
 import { Event, KeyValue, ResponseHeader, WatchRequest, WatchResponse } from '@quorate/protocol';
 import type { Upstream } from '../../upstream/upstream.ts';
 
@@ -8,7 +8,7 @@ import type { Upstream } from '../../upstream/upstream.ts';
 export interface FakeStream {
   readonly headers: readonly (readonly [string, string])[];
   /** Shared by the watches of one call. */
-  readonly handler: AnswerHandler;
+  readonly handler: ReplyHandler;
   readonly watchId: bigint;
   readonly key: string;
   readonly startRevision: number;
@@ -23,7 +23,7 @@ export interface FakeStream {
 export class FakeMember {
   readonly streams = new Set<FakeStream>();
   /** The calls that are open. */
-  readonly calls = new Set<AnswerHandler>();
+  readonly calls = new Set<ReplyHandler>();
   /** How many watches were created. */
   opened = 0;
   revision = 1;
@@ -45,11 +45,11 @@ export class FakeMember {
     runtime: hostRuntime,
     addresses: [{}],
     ask: async () => ({ header: { revision: this.revision + this.lag } }),
-    stream: async (_path: string, caller: { headers: FakeStream['headers'] }, handler: AnswerHandler) =>
+    stream: async (_path: string, caller: { headers: FakeStream['headers'] }, handler: ReplyHandler) =>
       this.#open(caller.headers, handler),
   } as unknown as Upstream;
 
-  /** Sends up to `count` pending events to a watch in one answer. */
+  /** Sends up to `count` pending events to a watch in one response. */
   send(stream: FakeStream, count = Number.POSITIVE_INFINITY): void {
     if (!this.streams.has(stream)) return;
     if (stream.next < this.compactRevision) {
@@ -72,9 +72,9 @@ export class FakeMember {
     for (const stream of [...this.streams]) this.send(stream);
   }
 
-  answer({ handler, watchId }: Pick<FakeStream, 'handler' | 'watchId'>, answer: Partial<WatchResponse>): void {
+  answer({ handler, watchId }: Pick<FakeStream, 'handler' | 'watchId'>, response: Partial<WatchResponse>): void {
     const header = ResponseHeader.create({ revision: this.revision, clusterId: this.clusterId });
-    handler.message(WatchResponse.encode(WatchResponse.create({ header, watchId, ...answer })));
+    handler.message(WatchResponse.encode(WatchResponse.create({ header, watchId, ...response })));
   }
 
   /** Breaks the connection of a watch's call. */
@@ -82,16 +82,16 @@ export class FakeMember {
     if (this.#close(handler)) handler.end(new RpcError(StatusCode.Unavailable, 'cut'));
   }
 
-  #watchesOf(handler: AnswerHandler): FakeStream[] {
+  #watchesOf(handler: ReplyHandler): FakeStream[] {
     return [...this.streams].filter((stream) => stream.handler === handler);
   }
 
-  #close(handler: AnswerHandler): boolean {
+  #close(handler: ReplyHandler): boolean {
     for (const stream of this.#watchesOf(handler)) this.streams.delete(stream);
     return this.calls.delete(handler);
   }
 
-  #open(headers: FakeStream['headers'], handler: AnswerHandler): UpstreamCall {
+  #open(headers: FakeStream['headers'], handler: ReplyHandler): UpstreamCall {
     if (!this.isReachable) throw new RpcError(StatusCode.Unavailable, 'no member can be reached');
     this.calls.add(handler);
     let nextId = 0n;

@@ -1,5 +1,5 @@
 import { RpcError, StatusCode, type StreamCall } from '@quorate/grpc-server';
-import { NoAnswerError } from '@quorate/grpc-server/client';
+import { NoResponseError } from '@quorate/grpc-server/client';
 import { ResponseHeader, TxnResponse } from '@quorate/protocol';
 import type { WatchSink } from '@quorate/protocol/conventions';
 import { expect, it, vi } from 'vitest';
@@ -137,7 +137,7 @@ it('an event costs each watcher the same, also if their client keeps pausing', a
 });
 
 it.each([
-  ['waits if a member is lost', new NoAnswerError('the connection was lost', true), false],
+  ['waits if a member is lost', new NoResponseError('the connection was lost', true), false],
   ['waits if a member times out', new RpcError(StatusCode.Unavailable, 'etcdserver: request timed out'), false],
   ['ends its stream if no member is left', new RpcError(StatusCode.Unavailable, 'no member can be reached'), true],
 ])('a creation %s', async (_, error, ends) => {

@@ -1,6 +1,6 @@
 import { backoffMs, codeOfReason, pause, wantsToken } from '@quorate/client-core';
 import { type Call, isRpcError, RpcError, StatusCode, type StreamCall, type WatchBackend } from '@quorate/grpc-server';
-import { NoAnswerError } from '@quorate/grpc-server/client';
+import { NoResponseError } from '@quorate/grpc-server/client';
 import type { HeaderField } from '@quorate/http2';
 import { Compare, CompareResult, CompareTarget, RangeRequest, RequestOp, services } from '@quorate/protocol';
 import type { WatcherOptions, WatchSink, WatchSource } from '@quorate/protocol/conventions';
@@ -25,7 +25,7 @@ export function credentialsOf(call: Call): readonly HeaderField[] {
 
 /**
  * Asks a member whether the caller may read a range, through a transaction that reads nothing: members check the
- * permissions for all branches, but the condition is never true. The answer also provides the current revision, from
+ * permissions for all branches, but the condition is never true. The response also provides the current revision, from
  * which a new watch starts.
  */
 async function permit(
@@ -64,7 +64,7 @@ async function permit(
 
 /** A member or the quorum is lost. A client that reopens its stream then may fail to log in, and lose its watches. */
 function isWorthWaiting(error: RpcError): boolean {
-  return error instanceof NoAnswerError || meaningOf(error).startsWith('request-timed-out');
+  return error instanceof NoResponseError || meaningOf(error).startsWith('request-timed-out');
 }
 
 /** Whether a refusal is caused by the caller and not by the member. */
@@ -153,7 +153,7 @@ class ClientWatches implements WatchSource {
     this.progress.reported(watcher, true);
   }
 
-  /** Only the members know this; their answer arrives through `progressed`. */
+  /** Only the members know this; their response arrives through `progressed`. */
   progressRevision(watchId?: bigint): undefined {
     if (watchId === undefined) this.progress.request();
   }

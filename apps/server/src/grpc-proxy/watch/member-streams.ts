@@ -4,7 +4,7 @@ import type { HeaderField } from '@quorate/http2';
 import { services, type WatchCreateRequest, WatchRequest } from '@quorate/protocol';
 import type { Upstream } from '../../upstream/upstream.ts';
 import type { ClusterView } from '../cluster-view.ts';
-import { readWatchAnswer, type WatchAnswer } from './watch-answer.ts';
+import { readWatchResponse, type WatchReply } from './watch-response.ts';
 
 /**
  * Streams for the watches of one token. Several spread the work over the members, and keep a watch that reads a long
@@ -31,7 +31,7 @@ const noWatch = -1n;
 export interface WatchListener {
   /** The first revision whose events it lacks when the watch is created. */
   readonly next: number;
-  answered(answer: WatchAnswer): void;
+  answered(response: WatchReply): void;
   /** The stream has ended, and the watch with it. It was never open if no member could be reached in time. */
   ended(error: RpcError | undefined, wasOpen: boolean): void;
 }
@@ -181,35 +181,35 @@ class MemberStream {
 
   #receive(bytes: Uint8Array): void {
     this.#view.learn(bytes);
-    const answer = readWatchAnswer(bytes);
-    const { watchId, created, canceled } = answer.head;
-    if (created) this.#created(answer);
-    else if (watchId !== noWatch) this.#byId.get(watchId)?.listener.answered(answer);
-    else if (!canceled) this.#progressed(answer);
+    const response = readWatchResponse(bytes);
+    const { watchId, created, canceled } = response.head;
+    if (created) this.#created(response);
+    else if (watchId !== noWatch) this.#byId.get(watchId)?.listener.answered(response);
+    else if (!canceled) this.#progressed(response);
   }
 
-  #created(answer: WatchAnswer): void {
+  #created(response: WatchReply): void {
     const [entry] = this.#unconfirmed;
     if (entry === undefined) return;
     this.#unconfirmed.delete(entry);
-    const { watchId, canceled, header } = answer.head;
+    const { watchId, canceled, header } = response.head;
     if (!canceled) {
       entry.id = watchId;
       entry.createdRevision = header?.revision ?? 0;
       this.#byId.set(watchId, entry);
     }
-    if (this.#entries.has(entry)) entry.listener.answered(answer);
+    if (this.#entries.has(entry)) entry.listener.answered(response);
     else this.#cancel(entry);
   }
 
-  #progressed(answer: WatchAnswer): void {
+  #progressed(response: WatchReply): void {
     this.#unansweredRequests = Math.max(0, this.#unansweredRequests - 1);
-    const revision = answer.head.header?.revision ?? 0;
+    const revision = response.head.header?.revision ?? 0;
     for (const entry of [...this.#asking]) {
       const { listener, createdRevision = revision } = entry;
       const mayBeEarlier = entry.earlierResponses-- > 0 && revision <= createdRevision;
       if (mayBeEarlier && revision >= listener.next) this.#askProgress();
-      else if (this.#asking.delete(entry)) listener.answered(answer);
+      else if (this.#asking.delete(entry)) listener.answered(response);
     }
   }
 

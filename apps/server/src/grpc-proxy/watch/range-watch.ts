@@ -8,7 +8,7 @@ import type { ClusterView } from '../cluster-view.ts';
 import { type FollowedWatch, type Follower, reachedBy, type WatchedRange } from './follower.ts';
 import type { MemberStreams, MemberWatch } from './member-streams.ts';
 import { type EventMemory, RecentEvents } from './recent-events.ts';
-import type { WatchAnswer } from './watch-answer.ts';
+import type { WatchReply } from './watch-response.ts';
 
 /** Errors that other members would report too. A learner only gets the call if there are no voters. */
 const refusals: ReadonlySet<EtcdErrorCode | undefined> = new Set<EtcdErrorCode>([
@@ -103,7 +103,7 @@ export class RangeWatch implements FollowedWatch {
     this.#credentials = first.credentials;
     this.#watch = this.#context.streams.watch(this.#credentials, this.#createRequest(), {
       next: this.next,
-      answered: (answer) => this.#receive(answer),
+      answered: (response) => this.#receive(response),
       ended: (error, wasOpen) => this.#ended(error, wasOpen),
     });
   }
@@ -135,8 +135,8 @@ export class RangeWatch implements FollowedWatch {
     return Math.min(this.next, this.#context.view.revision() || this.next);
   }
 
-  #receive(answer: WatchAnswer): void {
-    const { head, events } = answer;
+  #receive(response: WatchReply): void {
+    const { head, events } = response;
     const revision = head.header?.revision ?? 0;
     this.#seenRevision = Math.max(this.#seenRevision, revision);
     if (head.canceled) {
@@ -151,7 +151,7 @@ export class RangeWatch implements FollowedWatch {
       this.askProgress();
       if (revision < this.#seenRevision) void this.#endIfRestored();
     } else if (events.length > 0) {
-      this.#distribute(answer);
+      this.#distribute(response);
     } else {
       this.#progressed(revision);
     }
@@ -186,7 +186,7 @@ export class RangeWatch implements FollowedWatch {
     this.#dismiss([...this.followers], (follower) => follower.compacted(revision));
   }
 
-  #distribute({ head, events, revisions }: WatchAnswer): void {
+  #distribute({ head, events, revisions }: WatchReply): void {
     const first = revisions.findIndex((each) => each >= this.next);
     if (first < 0) return;
     const { space } = this.#context;

@@ -1,8 +1,8 @@
 import type { Follower } from './follower.ts';
 
-/** Events that a member sent in one answer. All events of a revision are in the same batch. */
+/** Events that a member sent in one response. All events of a revision are in the same batch. */
 export interface EventBatch {
-  /** The revision in the answer's header. */
+  /** The revision in the response's header. */
   readonly revision: number;
   readonly events: readonly Uint8Array[];
   /** The revision of each event, in ascending order. */

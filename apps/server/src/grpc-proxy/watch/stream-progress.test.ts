@@ -108,10 +108,10 @@ it('a watcher far in the future makes the proxy ask ever more rarely, until the 
   client.watch('idle', 5);
   client.watch('idle', 1_000);
   await run();
-  const answers = vi.spyOn(member, 'answer');
+  const responses = vi.spyOn(member, 'answer');
   client.source.progressRevision();
   await pass(600_000);
-  expect(answers.mock.calls.length).toBeLessThan(40);
+  expect(responses.mock.calls.length).toBeLessThan(40);
   expect(client.heard).toEqual([]);
   member.revision = 1_000;
   member.sendAll();

@@ -1,6 +1,6 @@
-import { notFromMember } from '../http/member-answer.ts';
-import { readAnswer, textOf } from '../http/peer-answer.ts';
+import { notFromMember } from '../http/member-response.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
+import { readResponse, textOf } from '../http/peer-response.ts';
 import { clusterOf, type PeerIdentity, requestHeaders } from '../identity/peer-identity.ts';
 import { ticketHeader } from '../identity/tickets.ts';
 import { PeerError } from '../peer-error.ts';
@@ -8,7 +8,7 @@ import { snapshotChunks } from '../snapshot/snapshot-chunks.ts';
 import { isFromMember } from './is-from-member.ts';
 
 /** Time until the member must have begun to respond, in milliseconds. It commits its database first. */
-const answerTimeoutMs = 15_000;
+const responseTimeoutMs = 15_000;
 
 const refusalBytesMax = 64 * 1024;
 
@@ -46,11 +46,14 @@ async function firstResponse(http: PeerHttp, { urls, identity, indexMin, ticket,
         method: 'GET',
         headers: { ...requestHeaders(identity), ...(ticket && { [ticketHeader]: ticket }) },
         signal,
-        answerTimeoutMs,
+        responseTimeoutMs,
       });
       if (response.statusCode === 200 && clusterOf(response.headers) !== undefined) return response;
-      const refusal = await readAnswer(response, http.clock, { bytesMax: refusalBytesMax, timeoutMs: answerTimeoutMs });
-      if (!(await isFromMember(http, { baseUrl, path }, refusal, answerTimeoutMs)))
+      const refusal = await readResponse(response, http.clock, {
+        bytesMax: refusalBytesMax,
+        timeoutMs: responseTimeoutMs,
+      });
+      if (!(await isFromMember(http, { baseUrl, path }, refusal, responseTimeoutMs)))
         throw notFromMember(baseUrl, refusal);
       throw new PeerError('status', textOf(refusal), { status: refusal.status });
     } catch (error) {

@@ -1,5 +1,5 @@
-import { ask, type PeerAnswer, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp, PeerRequest } from '../http/peer-request.ts';
+import { ask, type PeerResponse, textOf } from '../http/peer-response.ts';
 import { clusterOf } from '../identity/peer-identity.ts';
 
 const membersBytesMax = 1024 * 1024;
@@ -11,15 +11,15 @@ const membersBytesMax = 1024 * 1024;
 export async function isFromMember(
   http: PeerHttp,
   { baseUrl, path }: Pick<PeerRequest, 'baseUrl' | 'path'>,
-  answer: PeerAnswer,
+  response: PeerResponse,
   timeoutMs: number,
 ): Promise<boolean> {
-  const { status, headers, body } = answer;
+  const { status, headers, body } = response;
   if (clusterOf(headers) !== undefined) return true;
   if (path === '/version') return status === 200;
   if (path === '/leases' || path === '/leases/internal') {
     if (status === 200) return headers['content-type'] === 'application/protobuf' && body.length > 0;
-    return status === 404 && textOf(answer) === 'lease not found';
+    return status === 404 && textOf(response) === 'lease not found';
   }
   return status === 404 && !isServedByEtcd(path) && (await runsEtcd(http, baseUrl, timeoutMs));
 }

@@ -117,13 +117,13 @@ describe('a client of other members', () => {
       200,
       { 'content-type': 'application/protobuf' },
     );
-    const answer = await leader.client.leaseTimeToLive(
+    const response = await leader.client.leaseTimeToLive(
       [leader.url],
       LeaseInternalRequest.create({}),
       new Turns(new NodeClock()),
       2000,
     );
-    expect(answer?.leaseTimeToLiveResponse?.keys).toHaveLength(keys.length);
+    expect(response?.leaseTimeToLiveResponse?.keys).toHaveLength(keys.length);
   });
 
   it('times out on a member that does not respond, and names it', async () => {

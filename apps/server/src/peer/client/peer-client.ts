@@ -1,11 +1,11 @@
 import { LeaseInternalRequest, LeaseKeepAliveRequest, LeaseKeepAliveResponse } from '@quorate/protocol';
 import { hexId } from '@quorate/protocol/conventions';
 import type { Turns } from '@quorate/scheduler';
-import { askerHeaders, decodeLeaseAnswer, type LeaseAnswer, type LeaseAsker } from '../framing/lease-question.ts';
+import { askerHeaders, decodeLeaseResponse, type LeaseAsker, type LeaseResponse } from '../framing/lease-question.ts';
 import { decodeOutcomes, encodeIntegers, type RenewalOutcome } from '../framing/renewal-batch.ts';
-import { notFromMember } from '../http/member-answer.ts';
-import { ask, type PeerAnswer, textOf } from '../http/peer-answer.ts';
+import { notFromMember } from '../http/member-response.ts';
 import type { PeerHttp, PeerRequest } from '../http/peer-request.ts';
+import { ask, type PeerResponse, textOf } from '../http/peer-response.ts';
 import { clusterOf, originHeaders, type ShownOrigin, shownOrigin } from '../identity/peer-identity.ts';
 import { ticketPath } from '../identity/tickets.ts';
 import type { HashProvenance, HashRangeRequest } from '../listener/peer-requests.ts';
@@ -13,11 +13,11 @@ import { PeerError } from '../peer-error.ts';
 import { type DatabaseDownload, downloadDatabase } from './database-download.ts';
 import { isFromMember } from './is-from-member.ts';
 
-/** Maximum size of an answer in bytes, far above what a member says about itself or its cluster. */
-const answerBytesMax = 1024 * 1024;
+/** Maximum size of a response in bytes, far above what a member says about itself or its cluster. */
+const responseBytesMax = 1024 * 1024;
 
-/** Maximum size of the answer about a lease, in bytes: more than a million attached keys of a hundred bytes. */
-const leaseAnswerBytesMax = 128 * 1024 * 1024;
+/** Maximum size of the response about a lease, in bytes: more than a million attached keys of a hundred bytes. */
+const leaseResponseBytesMax = 128 * 1024 * 1024;
 
 /** A member's view of its cluster. */
 export interface RemoteCluster extends ShownOrigin {
@@ -30,7 +30,7 @@ export interface RemoteCluster extends ShownOrigin {
   readonly positions?: string;
 }
 
-export interface HashAnswer extends HashProvenance {
+export interface HashResponse extends HashProvenance {
   readonly hash: number;
   readonly compactRevision: number;
   readonly hashRevision: number;
@@ -53,13 +53,13 @@ export class PeerClient {
 
   /** Gets the cluster as that member sees it. */
   async members(urls: readonly string[], timeoutMs: number): Promise<RemoteCluster> {
-    const answer = await this.#ask(urls, { path: '/members', method: 'GET', headers: {} }, timeoutMs);
-    const digests = answer.headers['x-quorate-digests']?.toString();
-    const positions = answer.headers['x-quorate-positions']?.toString();
+    const response = await this.#ask(urls, { path: '/members', method: 'GET', headers: {} }, timeoutMs);
+    const digests = response.headers['x-quorate-digests']?.toString();
+    const positions = response.headers['x-quorate-positions']?.toString();
     return {
-      clusterId: clusterOf(answer.headers) ?? 0n,
-      members: textOf(answer),
-      ...shownOrigin(answer.headers),
+      clusterId: clusterOf(response.headers) ?? 0n,
+      members: textOf(response),
+      ...shownOrigin(response.headers),
       ...(digests ? { digests } : {}),
       ...(positions ? { positions } : {}),
     };
@@ -67,8 +67,8 @@ export class PeerClient {
 
   /** Gets the member's own server version, `3.7.1`. */
   async serverVersion(urls: readonly string[], timeoutMs: number): Promise<string> {
-    const answer = await this.#ask(urls, { path: '/version', method: 'GET', headers: {} }, timeoutMs);
-    const { etcdserver } = documentIn(answer) as { etcdserver?: unknown };
+    const response = await this.#ask(urls, { path: '/version', method: 'GET', headers: {} }, timeoutMs);
+    const { etcdserver } = documentIn(response) as { etcdserver?: unknown };
     if (typeof etcdserver !== 'string') throw new PeerError('bad-answer', 'the member did not report its version');
     return etcdserver;
   }
@@ -81,8 +81,8 @@ export class PeerClient {
   /** Gets the checksums that a member remembers of its cluster's log, by index. etcd has none. */
   async stamps(urls: readonly string[], timeoutMs: number): Promise<Record<string, number>> {
     try {
-      const answer = await this.#ask(urls, { path: '/members/milestones', method: 'GET', headers: {} }, timeoutMs);
-      return Object.fromEntries(Object.entries(documentIn(answer)).filter(([, crc]) => Number.isInteger(crc)));
+      const response = await this.#ask(urls, { path: '/members/milestones', method: 'GET', headers: {} }, timeoutMs);
+      return Object.fromEntries(Object.entries(documentIn(response)).filter(([, crc]) => Number.isInteger(crc)));
     } catch (error) {
       if (error instanceof PeerError && error.status === 404) return {};
       throw error;
@@ -129,7 +129,7 @@ export class PeerClient {
     turns: Turns,
     timeoutMs: number,
     asker?: LeaseAsker,
-  ): Promise<LeaseAnswer | undefined> {
+  ): Promise<LeaseResponse | undefined> {
     try {
       const body = LeaseInternalRequest.encode(request);
       const headers = { 'Content-Type': 'application/protobuf', ...askerHeaders(asker) };
@@ -137,9 +137,9 @@ export class PeerClient {
         urls,
         { path: '/leases/internal', method: 'POST', headers, body },
         timeoutMs,
-        leaseAnswerBytesMax,
+        leaseResponseBytesMax,
       );
-      return await turns.pace().run(decodeLeaseAnswer(asked));
+      return await turns.pace().run(decodeLeaseResponse(asked));
     } catch (error) {
       if (isLeaseNotFound(error)) return undefined;
       throw error;
@@ -168,7 +168,7 @@ export class PeerClient {
   }
 
   /** Gets the member's hash of its keys at a revision. */
-  hashKv(urls: readonly string[], clusterId: bigint, revision: number, timeoutMs: number): Promise<HashAnswer> {
+  hashKv(urls: readonly string[], clusterId: bigint, revision: number, timeoutMs: number): Promise<HashResponse> {
     return this.#hash(urls, '/members/hashkv', clusterId, { revision }, timeoutMs);
   }
 
@@ -178,7 +178,7 @@ export class PeerClient {
     clusterId: bigint,
     range: HashRangeRequest,
     timeoutMs: number,
-  ): Promise<HashAnswer> {
+  ): Promise<HashResponse> {
     return this.#hash(urls, '/members/hashrange', clusterId, range, timeoutMs);
   }
 
@@ -190,16 +190,16 @@ export class PeerClient {
       ...originHeaders(this.#own),
     };
     const asked = await this.#ask(urls, { path, method: 'GET', headers, body }, timeoutMs);
-    const answer = documentIn(asked) as Record<string, number | undefined> & {
+    const response = documentIn(asked) as Record<string, number | undefined> & {
       header?: { revision?: number };
     };
     return {
-      hash: answer.hash ?? 0,
-      compactRevision: answer.compact_revision ?? 0,
-      hashRevision: answer.hash_revision ?? 0,
-      revision: answer.header?.revision ?? 0,
-      ...(answer.is_copy ? { isCopy: true } : {}),
-      ...(answer.is_outvoted ? { isOutvoted: true } : {}),
+      hash: response.hash ?? 0,
+      compactRevision: response.compact_revision ?? 0,
+      hashRevision: response.hash_revision ?? 0,
+      revision: response.header?.revision ?? 0,
+      ...(response.is_copy ? { isCopy: true } : {}),
+      ...(response.is_outvoted ? { isOutvoted: true } : {}),
     };
   }
 
@@ -207,7 +207,7 @@ export class PeerClient {
   async confirms(urls: readonly string[], ticket: string, timeoutMs: number): Promise<boolean> {
     const statusOf = async (baseUrl: string, asked: string) => {
       const request = { baseUrl, path: ticketPath(asked), method: 'GET' as const, headers: {} };
-      return (await ask(this.#http, request, { bytesMax: answerBytesMax, timeoutMs }).catch(() => undefined))?.status;
+      return (await ask(this.#http, request, { bytesMax: responseBytesMax, timeoutMs }).catch(() => undefined))?.status;
     };
     for (const baseUrl of urls) {
       // A member that is starting names no cluster. Unlike a proxy, it does not say the same of every ticket.
@@ -225,19 +225,19 @@ export class PeerClient {
     urls: readonly string[],
     request: Omit<PeerRequest, 'baseUrl' | 'signal'>,
     timeoutMs: number,
-    bytesMax = answerBytesMax,
-  ): Promise<PeerAnswer> {
+    bytesMax = responseBytesMax,
+  ): Promise<PeerResponse> {
     let last: unknown = new PeerError('unreachable', 'the member has no URL');
     for (const baseUrl of urls) {
       try {
-        const answer = await ask(this.#http, { ...request, baseUrl }, { bytesMax, timeoutMs });
-        const { status } = answer;
-        if (!(await isFromMember(this.#http, { ...request, baseUrl }, answer, timeoutMs)))
-          throw notFromMember(baseUrl, answer);
-        if (status >= 300) throw new PeerError('status', textOf(answer), { status });
-        return answer;
+        const response = await ask(this.#http, { ...request, baseUrl }, { bytesMax, timeoutMs });
+        const { status } = response;
+        if (!(await isFromMember(this.#http, { ...request, baseUrl }, response, timeoutMs)))
+          throw notFromMember(baseUrl, response);
+        if (status >= 300) throw new PeerError('status', textOf(response), { status });
+        return response;
       } catch (error) {
-        // A member's error status is an answer too. The next URL is only tried if there was no answer.
+        // A member's error status is a response too. The next URL is only tried if there was no response.
         if (error instanceof PeerError && error.status !== undefined) throw error;
         last = error;
       }
@@ -250,12 +250,12 @@ function isLeaseNotFound(error: unknown): boolean {
   return error instanceof PeerError && error.status === 404 && error.message.includes('lease not found');
 }
 
-function documentIn(answer: PeerAnswer): object {
+function documentIn(response: PeerResponse): object {
   try {
-    const document: unknown = JSON.parse(textOf(answer));
+    const document: unknown = JSON.parse(textOf(response));
     if (typeof document === 'object' && document !== null) return document;
   } catch {
     // Reported below, like any other malformed answer.
   }
-  throw new PeerError('bad-answer', `not a JSON object: ${textOf(answer).slice(0, 200)}`);
+  throw new PeerError('bad-answer', `not a JSON object: ${textOf(response).slice(0, 200)}`);
 }

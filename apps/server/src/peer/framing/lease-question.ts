@@ -11,15 +11,15 @@ export interface LeaseAsker {
   readonly term: number;
 }
 
-/** The leader's answer about a lease. */
-export interface LeaseAnswer extends LeaseInternalResponse {
+/** The leader's response about a lease. */
+export interface LeaseResponse extends LeaseInternalResponse {
   /** The revision of its users and roles. Not in etcd. */
   readonly authRevision?: number;
 }
 
 const askerHeader = 'x-quorate-asker';
 const authRevisionHeader = 'x-quorate-auth-revision';
-const answerTag = fieldTag(LeaseInternalResponse, 'leaseTimeToLiveResponse');
+const responseTag = fieldTag(LeaseInternalResponse, 'leaseTimeToLiveResponse');
 
 /** etcd ignores them. */
 export function askerHeaders(asker: LeaseAsker | undefined): Record<string, string> {
@@ -33,7 +33,7 @@ export function askerIn(headers: IncomingHttpHeaders): LeaseAsker | undefined {
 }
 
 /** A lease may have millions of keys, so this works in slices. */
-export function* encodeLeaseAnswer({ leaseTimeToLiveResponse: lease, authRevision }: LeaseAnswer): Computation<{
+export function* encodeLeaseResponse({ leaseTimeToLiveResponse: lease, authRevision }: LeaseResponse): Computation<{
   headers: OutgoingHttpHeaders;
   body: Uint8Array;
 }> {
@@ -41,20 +41,20 @@ export function* encodeLeaseAnswer({ leaseTimeToLiveResponse: lease, authRevisio
   if (lease === undefined) return { headers, body: new Uint8Array(0) };
   const parts = yield* encodeLongList(LeaseTimeToLiveResponse, lease, 'keys');
   const length = parts.reduce((sum, part) => sum + part.length, 0);
-  const prefix = Uint8Array.of(answerTag, 0, 0, 0, 0, 0);
+  const prefix = Uint8Array.of(responseTag, 0, 0, 0, 0, 0);
   return { headers, body: Buffer.concat([prefix.subarray(0, writeVarint(prefix, 1, length)), ...parts]) };
 }
 
-export function* decodeLeaseAnswer({
+export function* decodeLeaseResponse({
   headers,
   body,
 }: {
   readonly headers: IncomingHttpHeaders;
   readonly body: Uint8Array;
-}): Computation<LeaseAnswer> {
+}): Computation<LeaseResponse> {
   const revision = headers[authRevisionHeader];
   const extras = revision === undefined ? {} : { authRevision: Number(revision) };
-  const isOneField = body[0] === answerTag && readLength(body, 1, body.length) + cursor.position === body.length;
+  const isOneField = body[0] === responseTag && readLength(body, 1, body.length) + cursor.position === body.length;
   if (!isOneField) return { ...LeaseInternalResponse.decode(body), ...extras };
   const slices = decodeLongList(LeaseTimeToLiveResponse, body.subarray(cursor.position), 'keys');
   return { leaseTimeToLiveResponse: yield* slices, ...extras };

@@ -36,11 +36,11 @@ export interface PeerRequest {
   readonly body?: Uint8Array | BodyStream;
   readonly signal?: AbortSignal;
   /**
-   * Time until the headers of the answer must have arrived, in milliseconds, counted from when the connection is
+   * Time until the headers of the response must have arrived, in milliseconds, counted from when the connection is
    * established. Without it the request may wait forever: a stopped process or a vanished machine accepts requests and
    * never answers.
    */
-  readonly answerTimeoutMs?: number;
+  readonly responseTimeoutMs?: number;
 }
 
 const connectTimeoutMsDefault = 5000;
@@ -85,7 +85,7 @@ export class PeerHttp {
     return this.#options.clock;
   }
 
-  /** Resolves when the headers of the answer have arrived. Rejects with a PeerError `unreachable` or `timeout`. */
+  /** Resolves when the headers of the response have arrived. Rejects with a PeerError `unreachable` or `timeout`. */
   send(request: PeerRequest): Promise<IncomingMessage> {
     const { promise, resolve, reject } = Promise.withResolvers<IncomingMessage>();
     // etcd that was built with an older Go has stored URLs such as `http://[10.0.0.1]:2380`.
@@ -143,7 +143,7 @@ export class PeerHttp {
   #limitTime(
     request: http.ClientRequest,
     { host, socketPath }: MemberUrl,
-    { baseUrl, answerTimeoutMs }: PeerRequest,
+    { baseUrl, responseTimeoutMs }: PeerRequest,
   ): void {
     const { clock, connectTimeoutMs = connectTimeoutMsDefault } = this.#options;
     let cause = socketPath === undefined && isIP(host) === 0 ? `: DNS has not responded for ${host}` : '';
@@ -156,7 +156,7 @@ export class PeerHttp {
     const connected = () => {
       resolved();
       timer.cancel();
-      if (answerTimeoutMs !== undefined) timer = limit(answerTimeoutMs, 'no answer from');
+      if (responseTimeoutMs !== undefined) timer = limit(responseTimeoutMs, 'no answer from');
     };
     request.once('socket', (socket) => {
       if (!socket.connecting) connected();

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import type { TLSSocket } from 'node:tls';
 import { NodeClock } from '@quorate/node-ports';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ask } from './peer-answer.ts';
 import { type ClientTls, PeerHttp } from './peer-request.ts';
+import { ask } from './peer-response.ts';
 
 /** Certificates for 127.0.0.1: `one` and `two` are signed by `ca`, `stranger` is self-signed. */
 const pem = (name: string) => readFileSync(new URL(`../testdata/tls/${name}.pem`, import.meta.url), 'utf8');

@@ -15,12 +15,12 @@ const known = { 'X-Etcd-Cluster-ID': clusterId, 'X-Server-From': '1', ...version
 function shout(port: number, bytes: string | Uint8Array): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1');
-    let answer = '';
+    let response = '';
     socket.on('data', (chunk) => {
-      answer += chunk.toString('latin1');
+      response += chunk.toString('latin1');
     });
     socket.on('error', () => {});
-    socket.on('close', () => resolve(answer));
+    socket.on('close', () => resolve(response));
     socket.setTimeout(300, () => socket.destroy());
     socket.end(bytes);
   });

@@ -7,9 +7,9 @@ import {
 } from '@quorate/protocol';
 import { hexId } from '@quorate/protocol/conventions';
 import type { Turns } from '@quorate/scheduler';
-import { askerIn, encodeLeaseAnswer } from '../framing/lease-question.ts';
+import { askerIn, encodeLeaseResponse } from '../framing/lease-question.ts';
 import { decodeIntegers, encodeOutcomes } from '../framing/renewal-batch.ts';
-import { readBody } from '../http/peer-answer.ts';
+import { readBody } from '../http/peer-response.ts';
 import { type HashProvenance, PeerRequestError, type PeerRequests } from './peer-requests.ts';
 
 /** Maximum size of a lease request, in bytes, as in etcd. */
@@ -21,9 +21,9 @@ const memberBytesMax = 64 * 1024;
 const hashRequestBytesMax = 4096;
 
 /** Encodes a hash like Go's JSON encoder: without zero values, and with 64-bit integers as numbers. */
-function hashDocument(answer: HashKVResponse & HashProvenance): string {
+function hashDocument(response: HashKVResponse & HashProvenance): string {
   const raw = (JSON as unknown as { rawJSON(text: string): unknown }).rawJSON;
-  const { header } = answer;
+  const { header } = response;
   return JSON.stringify({
     ...(header
       ? {
@@ -35,12 +35,12 @@ function hashDocument(answer: HashKVResponse & HashProvenance): string {
           },
         }
       : {}),
-    ...(answer.hash ? { hash: answer.hash } : {}),
-    ...(answer.compactRevision ? { compact_revision: answer.compactRevision } : {}),
-    ...(answer.hashRevision ? { hash_revision: answer.hashRevision } : {}),
+    ...(response.hash ? { hash: response.hash } : {}),
+    ...(response.compactRevision ? { compact_revision: response.compactRevision } : {}),
+    ...(response.hashRevision ? { hash_revision: response.hashRevision } : {}),
     // Not in etcd, which ignores them.
-    ...(answer.isCopy ? { is_copy: true } : {}),
-    ...(answer.isOutvoted ? { is_outvoted: true } : {}),
+    ...(response.isCopy ? { is_copy: true } : {}),
+    ...(response.isOutvoted ? { is_outvoted: true } : {}),
   });
 }
 
@@ -118,8 +118,8 @@ export class MemberRoutes {
 
   async renewLease(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const body = await leaseBody(request);
-    const answer = await this.#requests.renewLease(decoded(() => LeaseKeepAliveRequest.decode(body)));
-    sendLease(response, answer && LeaseKeepAliveResponse.encode(answer));
+    const reply = await this.#requests.renewLease(decoded(() => LeaseKeepAliveRequest.decode(body)));
+    sendLease(response, reply && LeaseKeepAliveResponse.encode(reply));
   }
 
   async renewLeases(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -131,8 +131,8 @@ export class MemberRoutes {
   async leaseTimeToLive(request: IncomingMessage, response: ServerResponse, turns: Turns): Promise<void> {
     const body = await leaseBody(request);
     const question = decoded(() => LeaseInternalRequest.decode(body));
-    const answer = await this.#requests.leaseTimeToLive(question, askerIn(request.headers));
-    const encoded = answer && (await turns.pace().run(encodeLeaseAnswer(answer)));
+    const reply = await this.#requests.leaseTimeToLive(question, askerIn(request.headers));
+    const encoded = reply && (await turns.pace().run(encodeLeaseResponse(reply)));
     sendLease(response, encoded?.body, encoded?.headers);
   }
 
@@ -143,9 +143,9 @@ export class MemberRoutes {
   }
 }
 
-function sendHash(response: ServerResponse, answer: HashKVResponse & HashProvenance): void {
+function sendHash(response: ServerResponse, reply: HashKVResponse & HashProvenance): void {
   response.setHeader('Content-Type', 'application/json');
-  response.writeHead(200).end(hashDocument(answer));
+  response.writeHead(200).end(hashDocument(reply));
 }
 
 function decoded<T>(decode: () => T): T {
@@ -165,7 +165,7 @@ async function leaseBody(request: IncomingMessage): Promise<Uint8Array> {
 }
 
 /**
- * Sends an answer about a lease; `body` is undefined if there is none. That is not logged, because clients may ask for
+ * Sends a response about a lease; `body` is undefined if there is none. That is not logged, because clients may ask for
  * unknown leases as often as they like.
  */
 function sendLease(response: ServerResponse, body: Uint8Array | undefined, headers = {}): void {

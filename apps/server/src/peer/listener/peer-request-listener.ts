@@ -41,7 +41,7 @@ export function peerRequestListener(options: PeerListenerOptions): RequestListen
   return (request, response) => {
     const [name, value] = clusterHeader(options.transport);
     response.setHeader(name, value).setHeaders(new Map(Object.entries(originHeaders(options.transport.identity))));
-    void answer(findRoute(raft, member, options, request), request, response, options, refusals);
+    void respond(findRoute(raft, member, options, request), request, response, options, refusals);
   };
 }
 
@@ -100,7 +100,7 @@ function findRoute(
   }
 }
 
-async function answer(
+async function respond(
   entry: RouteEntry | undefined,
   request: IncomingMessage,
   response: ServerResponse,

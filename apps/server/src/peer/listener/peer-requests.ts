@@ -7,7 +7,7 @@ import type {
   LeaseKeepAliveResponse,
 } from '@quorate/protocol';
 import type { SnapshotBody } from '@quorate/protocol/conventions';
-import type { LeaseAnswer, LeaseAsker } from '../framing/lease-question.ts';
+import type { LeaseAsker, LeaseResponse } from '../framing/lease-question.ts';
 import type { RenewalOutcome } from '../framing/renewal-batch.ts';
 
 /** What Quorate members add to a hash. */
@@ -26,7 +26,7 @@ export type HashRangeRequest = Readonly<Record<'from' | 'to' | 'floor' | 'hash' 
 
 /**
  * The requests that peers send to a member besides raft messages. If a method rejects with an error that has a numeric
- * `peerStatus`, the answer has that HTTP status and the error's text; any other error becomes a 500.
+ * `peerStatus`, the response has that HTTP status and the error's text; any other error becomes a 500.
  */
 export interface PeerRequests {
   /** Throws to refuse a request, raft messages included. Anybody may ask for the members and the versions. */
@@ -60,7 +60,7 @@ export interface PeerRequests {
   /** Renews many leases, and resolves with the outcomes in the same order. Not in etcd. */
   renewLeases(ids: readonly bigint[]): Promise<readonly RenewalOutcome[]>;
   /** Resolves with undefined if there is no such lease. */
-  leaseTimeToLive(request: LeaseInternalRequest, asker?: LeaseAsker): Promise<LeaseAnswer | undefined>;
+  leaseTimeToLive(request: LeaseInternalRequest, asker?: LeaseAsker): Promise<LeaseResponse | undefined>;
   /** Whether a downgrade of the cluster is in progress. */
   downgradeEnabled(): Promise<boolean>;
   /** The database and its SHA-256, for a member that repairs its own. It must include the entry `indexMin`. */
@@ -71,7 +71,7 @@ export interface PeerRequests {
 }
 
 /**
- * An error with the HTTP status of the answer to the peer. The body is the text or, where peers expect it, JSON
+ * An error with the HTTP status of the response to the peer. The body is the text or, where peers expect it, JSON
  * `{"message": …}`.
  */
 export class PeerRequestError extends Error {

@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { RaftMessage } from '@quorate/protocol';
 import { hexId, type PeerHandler, parseHexId } from '@quorate/protocol/conventions';
 import { messageBytesMax } from '../framing/message-stream.ts';
-import { type BodyMemory, readBody } from '../http/peer-answer.ts';
+import { type BodyMemory, readBody } from '../http/peer-response.ts';
 import type { HttpPeerTransport } from '../http-peer-transport.ts';
 import { addresseeOf, announcedKinds, requireCompatible, senderOf, senderUrls } from '../identity/peer-identity.ts';
 import { isBetweenMembers, normalised } from '../peer-messages.ts';
@@ -181,7 +181,7 @@ function decoded<T>(decode: () => T): T {
   }
 }
 
-/** The header that is part of every answer to a peer. */
+/** The header that is part of every response to a peer. */
 export function clusterHeader(transport: HttpPeerTransport): [string, string] {
   return ['X-Etcd-Cluster-ID', hexId(transport.identity.clusterId)];
 }

@@ -1,8 +1,8 @@
 import { transferMsMax } from '@quorate/ports';
 import { RaftMessage } from '@quorate/protocol';
-import { requireDelivered } from '../http/member-answer.ts';
-import { ask } from '../http/peer-answer.ts';
+import { requireDelivered } from '../http/member-response.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
+import { ask } from '../http/peer-response.ts';
 import { type PeerIdentity, requestHeaders } from '../identity/peer-identity.ts';
 import type { PeerActivity } from '../peer-activity.ts';
 import type { PeerCounters } from '../peer-counters.ts';
@@ -15,8 +15,8 @@ const connectionsMaxDefault = 4;
 /** Messages that may wait for a free connection, as in etcd. */
 const waitingMax = 64;
 
-/** Maximum size of an answer in bytes; it is empty or an error text. */
-const answerBytesMax = 64 * 1024;
+/** Maximum size of a response in bytes; it is empty or an error text. */
+const responseBytesMax = 64 * 1024;
 
 /**
  * Time limit for delivering a message, in milliseconds, on top of what the bytes under way take on the slowest link.
@@ -107,10 +107,10 @@ export class Pipeline {
   async #deliver(baseUrl: string, body: Uint8Array): Promise<void> {
     const { identity, http, peerId, counters } = this.#options;
     const headers = { ...requestHeaders(identity), 'Content-Type': 'application/protobuf' };
-    const limits = { bytesMax: answerBytesMax, timeoutMs: deliveryMsMax + transferMsMax(this.#bytesUnderWay) };
+    const limits = { bytesMax: responseBytesMax, timeoutMs: deliveryMsMax + transferMsMax(this.#bytesUnderWay) };
     const { signal } = this.#abandoned;
-    const answer = await ask(http, { baseUrl, path: '/raft', method: 'POST', headers, body, signal }, limits);
-    requireDelivered(peerId, identity.clusterId, answer);
+    const response = await ask(http, { baseUrl, path: '/raft', method: 'POST', headers, body, signal }, limits);
+    requireDelivered(peerId, identity.clusterId, response);
     counters.sentBytes += body.length;
   }
 }

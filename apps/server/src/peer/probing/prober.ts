@@ -1,8 +1,8 @@
 import { formatGoDuration } from '@quorate/go-text';
 import type { Clock, Logger, Timer } from '@quorate/ports';
 import { hexId } from '@quorate/protocol/conventions';
-import { ask, textOf } from '../http/peer-answer.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
+import { ask, textOf } from '../http/peer-response.ts';
 import { type PeerIdentity, requestHeaders } from '../identity/peer-identity.ts';
 import type { PeerActivity } from '../peer-activity.ts';
 import type { PeerCounters } from '../peer-counters.ts';
@@ -16,7 +16,7 @@ const driftMsMax = 1000;
 /** Makes a probe larger than a packet, so that it fails on a link that passes only small ones. Proxies allow 8 KB. */
 const padding = { 'X-Padding': '0'.repeat(4000) };
 
-const answerLimits = { bytesMax: 4096, timeoutMs: 5000 };
+const responseLimits = { bytesMax: 4096, timeoutMs: 5000 };
 
 /** etcd's name for the connections used by probes, as opposed to those for snapshots. */
 const roundTripperName = 'ROUND_TRIPPER_RAFT_MESSAGE';
@@ -95,9 +95,9 @@ export class Prober {
     const baseUrl = urls.current;
     if (baseUrl === undefined) throw new Error('the peer has no URL');
     const headers = { ...requestHeaders(identity), ...padding };
-    const answer = await ask(http, { baseUrl, path: '/raft/probing', method: 'GET', headers }, answerLimits);
-    if (answer.status !== 200) throw new Error(`got unexpected HTTP status code ${answer.status} from ${baseUrl}`);
-    const { Now: now = '' } = JSON.parse(textOf(answer)) as { Now?: string };
+    const response = await ask(http, { baseUrl, path: '/raft/probing', method: 'GET', headers }, responseLimits);
+    if (response.status !== 200) throw new Error(`got unexpected HTTP status code ${response.status} from ${baseUrl}`);
+    const { Now: now = '' } = JSON.parse(textOf(response)) as { Now?: string };
     const timeMs = Date.parse(now);
     if (Number.isNaN(timeMs)) throw new Error(`${baseUrl} did not report its time`);
     return timeMs;

@@ -1,7 +1,7 @@
 import { MessageType, RaftMessage } from '@quorate/protocol';
 import { ByteQueue } from '@quorate/protocol/wire';
 import { FramingError, lengthBytes, readLength } from '../framing/length-prefix.ts';
-import type { BodyMemory } from '../http/peer-answer.ts';
+import type { BodyMemory } from '../http/peer-response.ts';
 
 /** Maximum size of the message before a database, in bytes: etcd's limit, 64 MiB. */
 export const envelopeBytesMax = 64 * 1024 * 1024;

@@ -2,17 +2,19 @@ import type { Clock, Logger } from '@quorate/ports';
 import { RaftMessage } from '@quorate/protocol';
 import { hexId, type SnapshotBody } from '@quorate/protocol/conventions';
 import { lengthBytes, writeLength } from '../framing/length-prefix.ts';
-import { requireDelivered } from '../http/member-answer.ts';
-import { readAnswer } from '../http/peer-answer.ts';
+import { requireDelivered } from '../http/member-response.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
+import { readResponse } from '../http/peer-response.ts';
 import { type PeerIdentity, requestHeaders } from '../identity/peer-identity.ts';
 import type { PeerActivity } from '../peer-activity.ts';
 import type { PeerCounters } from '../peer-counters.ts';
 import { PeerError } from '../peer-error.ts';
 import type { PeerUrls } from '../peer-urls.ts';
 
-/** The answer to a snapshot is empty or an error text, and arrives soon after its headers. etcd waits equally long. */
-const answerLimits = { bytesMax: 64 * 1024, timeoutMs: 5000 };
+/**
+ * The response to a snapshot is empty or an error text, and arrives soon after its headers. etcd waits equally long.
+ */
+const responseLimits = { bytesMax: 64 * 1024, timeoutMs: 5000 };
 
 /**
  * A transfer without progress for this many milliseconds is aborted so that raft tries again, because the peer's
@@ -103,8 +105,8 @@ export class SnapshotSender {
         },
         signal: abort.signal,
       });
-      const answer = await readAnswer(response, clock, answerLimits);
-      requireDelivered(peerId, identity.clusterId, answer);
+      const reply = await readResponse(response, clock, responseLimits);
+      requireDelivered(peerId, identity.clusterId, reply);
       counters.sentBytes += sizeBytes;
     } catch (error) {
       // If the peer refused before it had received everything, the rest must not be sent.

@@ -3,9 +3,9 @@ import { readSocket } from '@quorate/http2';
 import type { Clock, Logger, Timer } from '@quorate/ports';
 import type { RaftMessage } from '@quorate/protocol';
 import { hexId } from '@quorate/protocol/conventions';
-import { refusalIn } from '../http/member-answer.ts';
-import { readAnswer } from '../http/peer-answer.ts';
+import { refusalIn } from '../http/member-response.ts';
 import type { PeerHttp } from '../http/peer-request.ts';
+import { readResponse } from '../http/peer-response.ts';
 import { isSameCluster, type PeerIdentity, requireCompatible, streamHeaders } from '../identity/peer-identity.ts';
 import type { PeerActivity } from '../peer-activity.ts';
 import type { PeerCounters } from '../peer-counters.ts';
@@ -121,7 +121,7 @@ export class IncomingStream {
       method: 'GET',
       headers: streamHeaders(identity, peerId),
       signal: this.#abort.signal,
-      answerTimeoutMs: readTimeoutMs,
+      responseTimeoutMs: readTimeoutMs,
     });
     if (this.#stopped) {
       response.destroy();
@@ -136,7 +136,7 @@ export class IncomingStream {
     }
   }
 
-  /** Throws unless the answer is a stream of this cluster. A peer that refuses says why. */
+  /** Throws unless the response is a stream of this cluster. A peer that refuses says why. */
   async #check(response: IncomingMessage): Promise<void> {
     const { identity, peerId, clock } = this.#options;
     const status = response.statusCode ?? 0;
@@ -145,7 +145,7 @@ export class IncomingStream {
     const refusal = isSameCluster(headers, identity.clusterId) ? this.#options.refusal(headers) : undefined;
     if (refusal !== undefined) throw new PeerError('incompatible', refusal);
     if (status === 200 && headers['x-etcd-cluster-id'] !== undefined) requireCompatible(headers, identity);
-    else throw refusalIn(peerId, identity.clusterId, await readAnswer(response, clock, refusalLimits));
+    else throw refusalIn(peerId, identity.clusterId, await readResponse(response, clock, refusalLimits));
   }
 
   /** Passes on messages until the stream breaks. */

@@ -29,17 +29,20 @@ const unimplemented = 12;
 /** How the cluster's backups are; `undefined` if it makes none. Rejects with a `GatewayError`. */
 export async function readStatus(signal?: AbortSignal): Promise<BackupStatus | undefined> {
   try {
-    const answer = await call<{
+    const response = await call<{
       to?: string;
       spans?: readonly { from_ms?: string; to_ms?: string }[];
       verified_ms?: string;
       problem?: string;
     }>('backup/status', {}, { signal });
     return {
-      to: answer.to ?? '',
-      spans: (answer.spans ?? []).map((each) => ({ fromMs: Number(each.from_ms ?? 0), toMs: Number(each.to_ms ?? 0) })),
-      verifiedMs: answer.verified_ms === undefined ? undefined : Number(answer.verified_ms),
-      problem: answer.problem ?? '',
+      to: response.to ?? '',
+      spans: (response.spans ?? []).map((each) => ({
+        fromMs: Number(each.from_ms ?? 0),
+        toMs: Number(each.to_ms ?? 0),
+      })),
+      verifiedMs: response.verified_ms === undefined ? undefined : Number(response.verified_ms),
+      problem: response.problem ?? '',
     };
   } catch (error) {
     if (error instanceof GatewayError && [notFound, unimplemented].includes(error.code)) return undefined;
@@ -75,13 +78,13 @@ async function ask<Answer>(
   const member = id === undefined ? undefined : hexId(id);
   try {
     for (;;) {
-      const answer = await call<Answer & { opening?: { done_bytes?: string; total_bytes?: string } }>(
+      const response = await call<Answer & { opening?: { done_bytes?: string; total_bytes?: string } }>(
         `backup/${method}`,
         request,
         { signal, member, timeoutMs },
       );
-      if (answer.opening === undefined) return answer;
-      const { done_bytes = '0', total_bytes = '0' } = answer.opening;
+      if (response.opening === undefined) return response;
+      const { done_bytes = '0', total_bytes = '0' } = response.opening;
       opening.value = { doneBytes: Number(done_bytes), totalBytes: Number(total_bytes) };
       await new Promise((resolve) => setTimeout(resolve, openingAskMs));
       signal?.throwIfAborted();
@@ -147,10 +150,10 @@ function pageOf({ revision = '0', next_key, warnings = [] }: PageJson, entries: 
 
 /** Lists the keys that are different today. */
 export async function listChanges(point: Point, range: KeyRange, signal?: AbortSignal): Promise<EntryPage> {
-  const answer = await ask<PageJson & { changes?: readonly ChangeJson[] }>('diff', rangeJson(point, range), signal);
+  const response = await ask<PageJson & { changes?: readonly ChangeJson[] }>('diff', rangeJson(point, range), signal);
   return pageOf(
-    answer,
-    (answer.changes ?? []).map(({ key = '', before, after }) => ({
+    response,
+    (response.changes ?? []).map(({ key = '', before, after }) => ({
       key: fromBase64(key),
       kind: before === undefined ? 'created' : after === undefined ? 'deleted' : 'changed',
     })),
@@ -159,10 +162,10 @@ export async function listChanges(point: Point, range: KeyRange, signal?: AbortS
 
 /** Lists all keys as they were. */
 export async function listKeys(point: Point, range: KeyRange, signal?: AbortSignal): Promise<EntryPage> {
-  const answer = await ask<PageJson & { kvs?: readonly KeyValueJson[] }>('range', rangeJson(point, range), signal);
+  const response = await ask<PageJson & { kvs?: readonly KeyValueJson[] }>('range', rangeJson(point, range), signal);
   return pageOf(
-    answer,
-    (answer.kvs ?? []).map((each) => ({ key: keyValueOf(each).key, kind: undefined })),
+    response,
+    (response.kvs ?? []).map((each) => ({ key: keyValueOf(each).key, kind: undefined })),
   );
 }
 

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { type Bytes, noBytes } from '../gateway/bytes.ts';
 import { keyText } from '../gateway/visible-text.ts';
 import { Empty, Loading, Problem } from '../parts/parts.tsx';
-import { useAnswer } from '../shell/use-answer.ts';
+import { useResponse } from '../shell/use-response.ts';
 import { mayWriteKey, mayWriteSome } from '../users/own-rights.ts';
 import { Difference } from '../values/difference.tsx';
 import { ValueView } from '../values/value-view.tsx';
@@ -88,7 +88,7 @@ function EntryRow({ entry: { key, kind }, point, children }: EntryRowProps) {
 
 /** Shows the value that a key had, or what has changed since. */
 function KeyAtPoint({ point, name }: { readonly point: Point; readonly name: Bytes }) {
-  const { value: found, error, reload } = useAnswer((signal) => compareKey(point, name, signal), []);
+  const { value: found, error, reload } = useResponse((signal) => compareKey(point, name, signal), []);
   if (error) return <Problem error={error} onRetry={reload} />;
   if (found === undefined) return <Loading what="the value" />;
   const { before, after } = found;

@@ -5,7 +5,7 @@ import { morePages } from './more-pages.ts';
 
 it('a search goes on after answers without any keys', async () => {
   const deleted = { key: utf8('/z'), kind: 'deleted' } as const;
-  const answers: EntryPage[] = [
+  const responses: EntryPage[] = [
     { revision: '7', entries: [], next: utf8('/k') },
     { revision: '7', entries: [], next: utf8('/q') },
     { revision: '7', entries: [deleted], next: undefined },
@@ -13,7 +13,7 @@ it('a search goes on after answers without any keys', async () => {
   const asked: string[] = [];
   const list = async (point: object, { key }: { key: Uint8Array }) => {
     asked.push(`${JSON.stringify(point)} ${new TextDecoder().decode(key)}`);
-    return answers[asked.length - 1] as EntryPage;
+    return responses[asked.length - 1] as EntryPage;
   };
   const range = { key: utf8('/'), end: utf8('0') };
   let pages: readonly EntryPage[] = [];

@@ -4,7 +4,7 @@ import { keyText } from '../gateway/visible-text.ts';
 import { Confirm } from '../parts/confirm.tsx';
 import { formatCount, plural } from '../parts/format.ts';
 import { Dialog, Loading, Problem } from '../parts/parts.tsx';
-import { useAnswer } from '../shell/use-answer.ts';
+import { useResponse } from '../shell/use-response.ts';
 import { type Point, type RecoveryAction, recover } from './backups.ts';
 
 const words: Readonly<Record<RecoveryAction, string>> = {
@@ -32,7 +32,7 @@ interface RecoverDialogProps {
 export function RecoverDialog({ point, keys, onClose, onDone }: RecoverDialogProps) {
   const [overwrite, setOverwrite] = useState(false);
   const request = { point, keys, overwrite };
-  const preview = useAnswer((signal) => recover(request, signal), [overwrite]);
+  const preview = useResponse((signal) => recover(request, signal), [overwrite]);
   const writing = useRef<AbortController>(undefined);
   const [isPartial, setPartial] = useState(false);
   const partial = isPartial && (

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { type ChartName, chartNames, type Measurement } from '../../measurements/measurement.ts';
-import type { HistoryAnswer } from '../../measurements/measurement-history.ts';
+import type { HistoryResponse } from '../../measurements/measurement-history.ts';
 import { fetchText } from '../gateway/call.ts';
 import { cluster, clusterError, type MemberView } from './cluster-state.ts';
 import type { Moment } from './moments.ts';
@@ -31,7 +31,7 @@ async function readPast(members: readonly MemberView[], signal: AbortSignal) {
   const found = await Promise.all(
     members.map(async ({ id }) => {
       const text = await fetchText('metrics/history', { member: id, signal, timeoutMs: 4_000 }).catch(() => undefined);
-      const { names, rows } = text === undefined ? { names: [], rows: [] } : (JSON.parse(text) as HistoryAnswer);
+      const { names, rows } = text === undefined ? { names: [], rows: [] } : (JSON.parse(text) as HistoryResponse);
       return rows.map(([ageSeconds, ...values]) => ({
         id,
         timeMs: nowMs - (ageSeconds ?? 0) * 1000,

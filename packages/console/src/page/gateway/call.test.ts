@@ -5,7 +5,7 @@ import { logIn } from './login.ts';
 import { endedLogin, endSession, needs, session } from './session.ts';
 
 /** Answers requests to the gateway by their path, and records their tokens. */
-function answer(respond: (path: string, token: string | undefined) => Response): void {
+function reply(respond: (path: string, token: string | undefined) => Response): void {
   vi.stubGlobal('fetch', async (url: string, { headers }: { headers: Record<string, string> }) =>
     respond(url.replace('../v3/', ''), headers.authorization),
   );
@@ -22,7 +22,7 @@ afterEach(() => {
 
 it('a token that has expired is renewed once for all requests', async () => {
   let logins = 0;
-  answer((path, token) => {
+  reply((path, token) => {
     if (path === 'auth/authenticate') return json({ token: `token ${++logins}` });
     return token === 'token 2' ? json({ count: '1' }) : rejected();
   });
@@ -33,7 +33,7 @@ it('a token that has expired is renewed once for all requests', async () => {
 });
 
 it('a login that cannot be renewed ends with its reason', async () => {
-  answer((path) => (path === 'auth/authenticate' ? json({ token: 'first' }) : rejected()));
+  reply((path) => (path === 'auth/authenticate' ? json({ token: 'first' }) : rejected()));
   await logIn('ada', 'secret');
   await expect(call('kv/range')).rejects.toThrow('invalid auth token');
   expect(needs.value).toBe('login');
@@ -42,10 +42,10 @@ it('a login that cannot be renewed ends with its reason', async () => {
 });
 
 it('the error page of a proxy means that the server is gone, and an error of etcd that it is there', async () => {
-  answer(() => new Response('<h1>502 Bad Gateway</h1>', { status: 502, headers: { 'content-type': 'text/html' } }));
+  reply(() => new Response('<h1>502 Bad Gateway</h1>', { status: 502, headers: { 'content-type': 'text/html' } }));
   await expect(call('cluster/member/list')).rejects.toThrow('502');
   expect(lostSinceMs.value).toBeDefined();
-  answer(() => json({ code: 14, message: 'etcdserver: no leader' }, 503));
+  reply(() => json({ code: 14, message: 'etcdserver: no leader' }, 503));
   await expect(call('kv/range')).rejects.toThrow('no leader');
   expect(lostSinceMs.value).toBeUndefined();
 });

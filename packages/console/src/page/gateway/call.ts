@@ -1,4 +1,4 @@
-import { noteAnswer, noteSilence } from './connection.ts';
+import { noteResponse, noteSilence } from './connection.ts';
 import { endSession, knownPassword, needs, session, setSession } from './session.ts';
 
 /** An error response, with gRPC's status code and etcd's message. */
@@ -113,8 +113,8 @@ async function post(path: string, request: object, options: CallOptions): Promis
 async function errorIn(response: Response): Promise<GatewayError> {
   const text = await response.text().catch(() => '');
   try {
-    const answer = JSON.parse(text) as ErrorBody & { readonly error?: string | ErrorBody };
-    return errorOf(typeof answer.error === 'object' ? answer.error : answer, response.status);
+    const reply = JSON.parse(text) as ErrorBody & { readonly error?: string | ErrorBody };
+    return errorOf(typeof reply.error === 'object' ? reply.error : reply, response.status);
   } catch {
     return new GatewayError(unavailable, `${response.status} ${text.trim() || response.statusText}`);
   }
@@ -161,7 +161,7 @@ async function fetchFrom(path: string, init: RequestInit, options: CallOptions):
     // A proxy answers for a server that is gone, but not in JSON.
     if (/^v3\//.test(path) && [502, 503, 504].includes(response.status) && !isJson) noteSilence();
     // The other paths are answered by quoratectl console even if the cluster is gone.
-    else if (/^v3\//.test(path)) noteAnswer();
+    else if (/^v3\//.test(path)) noteResponse();
     return response;
   } catch (error) {
     // Anything else than an interruption means that there is no connection.

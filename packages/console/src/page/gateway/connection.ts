@@ -9,7 +9,7 @@ let answeredMs = 0;
 export const lostSinceMs = signal<number | undefined>(undefined);
 
 /** Notes that the server has answered, even with an error. */
-export function noteAnswer(): void {
+export function noteResponse(): void {
   answeredMs = Date.now();
   lostSinceMs.value = undefined;
 }
@@ -19,6 +19,6 @@ export function noteSilence(): void {
   lostSinceMs.value ??= answeredMs;
 }
 
-export function msSinceAnswer(): number {
+export function msSinceResponse(): number {
   return Date.now() - answeredMs;
 }

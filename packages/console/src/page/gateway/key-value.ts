@@ -58,7 +58,7 @@ export interface RangeOptions {
   readonly serializable?: boolean;
 }
 
-export interface RangeAnswer {
+export interface RangeResponse {
   readonly keyValues: readonly KeyValue[];
   /** Number of keys in the whole range, regardless of the limit. */
   readonly count: number;
@@ -79,9 +79,9 @@ export async function range(
   key: Uint8Array,
   options: RangeOptions = {},
   callOptions?: CallOptions,
-): Promise<RangeAnswer> {
+): Promise<RangeResponse> {
   const { end, revision = 0, limit = 0, keysOnly = false, serializable = false } = options;
-  const answer = await call<RangeJson>(
+  const response = await call<RangeJson>(
     'kv/range',
     {
       // etcd rejects an empty key. A zero byte is the lowest valid one.
@@ -94,12 +94,12 @@ export async function range(
     },
     callOptions,
   );
-  const now = Number(answer.header.revision ?? 0);
+  const now = Number(response.header.revision ?? 0);
   noteRevision(now);
   return {
-    keyValues: (answer.kvs ?? []).map(keyValueOf),
-    count: Number(answer.count ?? 0),
-    more: answer.more === true,
+    keyValues: (response.kvs ?? []).map(keyValueOf),
+    count: Number(response.count ?? 0),
+    more: response.more === true,
     revision: now,
   };
 }

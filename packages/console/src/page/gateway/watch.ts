@@ -19,7 +19,7 @@ export interface WatchEvent {
   readonly previous: KeyValue | undefined;
 }
 
-export interface WatchAnswer {
+export interface WatchReply {
   readonly revision: number;
   readonly events: readonly WatchEvent[];
   /** Set if the history before this revision has been compacted. The watch then ends. */
@@ -38,7 +38,7 @@ interface WatchJson {
  * Watches a key or a range. The first response has no events and confirms that the watch has started. Throws a
  * `GatewayError`.
  */
-export async function* watch(query: WatchQuery, signal: AbortSignal): AsyncGenerator<WatchAnswer, void, undefined> {
+export async function* watch(query: WatchQuery, signal: AbortSignal): AsyncGenerator<WatchReply, void, undefined> {
   const { key, end, startRevision = 0, withPrevious = false, onlyDeletions = false } = query;
   const request = {
     create_request: {
@@ -49,15 +49,15 @@ export async function* watch(query: WatchQuery, signal: AbortSignal): AsyncGener
       ...(onlyDeletions && { filters: ['NOPUT'] }),
     },
   };
-  for await (const answer of messages<WatchJson>('watch', request, { signal })) {
-    const compactRevision = Number(answer.compact_revision ?? 0);
-    if (answer.canceled && compactRevision === 0) {
-      throw new GatewayError(2, answer.cancel_reason ?? 'the server ended the watch');
+  for await (const response of messages<WatchJson>('watch', request, { signal })) {
+    const compactRevision = Number(response.compact_revision ?? 0);
+    if (response.canceled && compactRevision === 0) {
+      throw new GatewayError(2, response.cancel_reason ?? 'the server ended the watch');
     }
     yield {
-      revision: Number(answer.header?.revision ?? 0),
+      revision: Number(response.header?.revision ?? 0),
       compactRevision: compactRevision === 0 ? undefined : compactRevision,
-      events: (answer.events ?? []).map(({ type, kv = {}, prev_kv }) => ({
+      events: (response.events ?? []).map(({ type, kv = {}, prev_kv }) => ({
         isDelete: type === 'DELETE',
         keyValue: keyValueOf(kv),
         previous: prev_kv && keyValueOf(prev_kv),

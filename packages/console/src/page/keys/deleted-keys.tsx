@@ -4,7 +4,7 @@ import type { Bytes } from '../gateway/bytes.ts';
 import { keyText } from '../gateway/visible-text.ts';
 import { formatCount, plural } from '../parts/format.ts';
 import { Loading, Problem } from '../parts/parts.tsx';
-import { useAnswer } from '../shell/use-answer.ts';
+import { useResponse } from '../shell/use-response.ts';
 import { findDeleted } from './key-history.ts';
 
 interface DeletedKeysProps {
@@ -25,7 +25,7 @@ export function DeletedKeys(props: DeletedKeysProps) {
 }
 
 function Results({ text, ranges, onSelect }: DeletedKeysProps) {
-  const { value: found, error, reload } = useAnswer((signal) => findDeleted(text, ranges, signal), []);
+  const { value: found, error, reload } = useResponse((signal) => findDeleted(text, ranges, signal), []);
   if (error) return <Problem error={error} onRetry={reload} />;
   if (found === undefined) return <Loading what="the history" />;
   return (

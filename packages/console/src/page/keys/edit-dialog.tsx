@@ -3,7 +3,7 @@ import { noBytes } from '../gateway/bytes.ts';
 import { modRevisionOf } from '../gateway/key-value.ts';
 import { keyText } from '../gateway/visible-text.ts';
 import { Dialog, Problem } from '../parts/parts.tsx';
-import { useAnswer } from '../shell/use-answer.ts';
+import { useResponse } from '../shell/use-response.ts';
 import { editableText } from '../values/editable-text.ts';
 import { draftId, drafts } from './drafts.ts';
 import { type EditDialogProps, EditForm, notExisting } from './edit-form.tsx';
@@ -14,7 +14,7 @@ export function EditDialog(props: EditDialogProps) {
   const [current] = useState(props.current ?? notExisting);
   const [draft] = useState(() => drafts.peek().get(draftId(name)));
   const original = draft?.original ?? current.keyValue?.value ?? noBytes;
-  const { value: loaded, error } = useAnswer(
+  const { value: loaded, error } = useResponse(
     () => Promise.all([editableText(original, draft?.form), import('../values/text-editor.tsx')]),
     [],
   );

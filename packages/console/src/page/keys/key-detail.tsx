@@ -7,8 +7,8 @@ import { type Lease, leaseOf } from '../leases/leases.ts';
 import { formatBytes, formatCount, formatDuration, hexId } from '../parts/format.ts';
 import { CopyButton, Loading, Problem, RevisionTime } from '../parts/parts.tsx';
 import { addressOf, keyToAddress } from '../shell/location.ts';
-import { useAnswer } from '../shell/use-answer.ts';
 import { useInterval } from '../shell/use-interval.ts';
+import { useResponse } from '../shell/use-response.ts';
 import { mayWriteKey } from '../users/own-rights.ts';
 import { ValueView } from '../values/value-view.tsx';
 import { DeleteKeyDialog } from './delete-key-dialog.tsx';
@@ -36,12 +36,12 @@ export function KeyDetail({ name, revision, onClose, onChange, onRenamed, isEdit
   /** The open dialog. An earlier version stands for the one that restores it. */
   const [asked, ask] = useState<'delete' | 'rename' | KeyValue>();
   const heading = useRef<HTMLHeadingElement>(null);
-  const answer = useAnswer(
+  const response = useResponse(
     (signal) => readKey(name, revision, { signal }),
     [keyText(name), revision, readsOneMember.value],
   );
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
-  const { value: found, error, reload } = answer;
+  const { value: found, error, reload } = response;
   const keyValue = found?.keyValue;
   const changedAt = useNewerChange(name, revision === 0 ? found : undefined);
   const refresh = () => {

@@ -132,12 +132,12 @@ async function replayFrom(
   onEvent: (event: WatchEvent) => void,
 ): Promise<number | undefined> {
   const done = new AbortController();
-  const answers = watch(query, AbortSignal.any([signal, done.signal]));
+  const responses = watch(query, AbortSignal.any([signal, done.signal]));
   try {
-    let answer = await answers.next();
-    const newest = answer.value?.revision ?? 0;
-    for (; !answer.done; answer = await unlessCaughtUp(answers.next(), isBehind)) {
-      const { events, compactRevision } = answer.value;
+    let response = await responses.next();
+    const newest = response.value?.revision ?? 0;
+    for (; !response.done; response = await unlessCaughtUp(responses.next(), isBehind)) {
+      const { events, compactRevision } = response.value;
       if (compactRevision !== undefined) return compactRevision;
       for (const event of events) onEvent(event);
       // Keys that change all the time leave no silence.
@@ -155,11 +155,11 @@ async function unlessCaughtUp<Answer>(
 ): Promise<IteratorResult<Answer, void>> {
   const afterSilence = () =>
     Promise.race([next, new Promise<undefined>((resolve) => window.setTimeout(resolve, silenceMs, undefined))]);
-  let answer = await afterSilence();
-  for (let waitedMs = 0; answer === undefined; waitedMs += silenceMs) {
+  let response = await afterSilence();
+  for (let waitedMs = 0; response === undefined; waitedMs += silenceMs) {
     if (waitedMs >= catchUpMsMax) throw new Error('The server has not finished reading its history.');
     const wasBehind = await isBehind();
-    answer = (await afterSilence()) ?? (wasBehind ? undefined : { done: true, value: undefined });
+    response = (await afterSilence()) ?? (wasBehind ? undefined : { done: true, value: undefined });
   }
-  return answer;
+  return response;
 }

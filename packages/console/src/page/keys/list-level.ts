@@ -57,19 +57,19 @@ export async function listLevel(query: LevelQuery, signal: AbortSignal): Promise
   /** A folder that continued past the end of the last response, with the number of keys counted from its start. */
   let cut: { readonly prefix: Bytes; readonly countFrom: number } | undefined;
   while (from !== undefined) {
-    const answer = await range(
+    const response = await range(
       from,
       // The member that reported this revision has it, so later reads need no quorum.
       { end: query.end, revision, limit: keysMax, keysOnly: true, serializable: firstCount !== undefined },
       { signal },
     );
-    if (revision === 0) revision = answer.revision;
-    firstCount ??= answer.count;
-    if (cut !== undefined) entries.push({ kind: 'folder', prefix: cut.prefix, count: cut.countFrom - answer.count });
+    if (revision === 0) revision = response.revision;
+    firstCount ??= response.count;
+    if (cut !== undefined) entries.push({ kind: 'folder', prefix: cut.prefix, count: cut.countFrom - response.count });
     cut = undefined;
     const isFull = entries.length >= entriesMax || (entries.length > 0 && performance.now() - startMs > fillMsMax);
-    if (isFull) return { entries, next: answer.count > 0 ? from : undefined, revision, count: firstCount };
-    const { keyValues } = answer;
+    if (isFull) return { entries, next: response.count > 0 ? from : undefined, revision, count: firstCount };
+    const { keyValues } = response;
     let i = 0;
     while (i < keyValues.length && entries.length < entriesMax) {
       const keyValue = keyValues[i] as KeyValue;
@@ -81,12 +81,12 @@ export async function listLevel(query: LevelQuery, signal: AbortSignal): Promise
       }
       const start = i;
       while (i < keyValues.length && startsWith((keyValues[i] as KeyValue).key, folder)) i++;
-      if (i === keyValues.length && answer.more) cut = { prefix: folder, countFrom: answer.count - start };
+      if (i === keyValues.length && response.more) cut = { prefix: folder, countFrom: response.count - start };
       else entries.push({ kind: 'folder', prefix: folder, count: i - start });
     }
     if (cut !== undefined) from = within(prefixEnd(cut.prefix), query.end);
     else if (i < keyValues.length) from = (keyValues[i] as KeyValue).key;
-    else if (answer.more) from = keyAfter((keyValues.at(-1) as KeyValue).key);
+    else if (response.more) from = keyAfter((keyValues.at(-1) as KeyValue).key);
     else from = undefined;
     if (cut !== undefined && from === undefined) {
       entries.push({ kind: 'folder', prefix: cut.prefix, count: cut.countFrom });

@@ -7,7 +7,7 @@ import { Confirm } from '../parts/confirm.tsx';
 import { formatCount, hexId } from '../parts/format.ts';
 import { Dialog, Problem } from '../parts/parts.tsx';
 import { useSeen } from '../parts/use-seen.ts';
-import { useAnswer } from '../shell/use-answer.ts';
+import { useResponse } from '../shell/use-response.ts';
 import { Difference } from '../values/difference.tsx';
 import type { KeyDialogProps } from './delete-key-dialog.tsx';
 import { gatewayStore } from './many/gateway-store.ts';
@@ -26,7 +26,7 @@ const isLeaseAlive = ({ lease }: KeyValue) => livingLeases(gatewayStore())(BigIn
 
 /** Writes an earlier version of a key again, with the lease that it had. */
 export function RestoreDialog(props: RestoreDialogProps) {
-  const { value: isAlive, error, reload } = useAnswer(() => isLeaseAlive(props.version), []);
+  const { value: isAlive, error, reload } = useResponse(() => isLeaseAlive(props.version), []);
   if (isAlive !== undefined) return <Review {...props} first={{ current: props.current, isAlive }} />;
   if (error === undefined) return null;
   return (

@@ -15,11 +15,11 @@ export function useNewerChange(name: Bytes, read: ReadKey | undefined): number |
   const [change, setChange] = useState<{ readonly read: ReadKey; readonly revision: number }>();
   useInterval(async (signal) => {
     if (read === undefined) return;
-    const answer = await range(name, { keysOnly: true, serializable: true }, { signal }).catch(() => undefined);
+    const response = await range(name, { keysOnly: true, serializable: true }, { signal }).catch(() => undefined);
     // The member may be behind the one that was read from.
-    if (answer === undefined || answer.revision <= read.revision || signal.aborted) return;
-    const now = answer.keyValues[0]?.modRevision;
-    if (now !== read.keyValue?.modRevision) setChange({ read, revision: now ?? answer.revision });
+    if (response === undefined || response.revision <= read.revision || signal.aborted) return;
+    const now = response.keyValues[0]?.modRevision;
+    if (now !== read.keyValue?.modRevision) setChange({ read, revision: now ?? response.revision });
   }, intervalMs);
   return change?.read === read ? change?.revision : undefined;
 }

@@ -189,23 +189,23 @@ function useEvents(range: KeyRange, isPaused: boolean) {
       while (!ended.signal.aborted) {
         try {
           const query = { ...range, startRevision: next.current, withPrevious: true };
-          for await (const answer of watch(query, ended.signal)) {
+          for await (const response of watch(query, ended.signal)) {
             setError(undefined);
             setWatching(true);
-            if (answer.compactRevision !== undefined) {
-              next.current = answer.compactRevision;
+            if (response.compactRevision !== undefined) {
+              next.current = response.compactRevision;
               setError(
-                new Error(`Changes before revision ${answer.compactRevision} were compacted away in the meantime.`),
+                new Error(`Changes before revision ${response.compactRevision} were compacted away in the meantime.`),
               );
               break;
             }
-            const last = answer.events.at(-1);
+            const last = response.events.at(-1);
             // The response that confirms the watch contains the latest revision, even if older events are still to
             // come.
             if (last !== undefined) next.current = last.keyValue.modRevision + 1;
-            else if (next.current === 0) next.current = answer.revision + 1;
+            else if (next.current === 0) next.current = response.revision + 1;
             const time = new Date();
-            for (const event of answer.events) waiting.push({ ...event, number: count.current++, time });
+            for (const event of response.events) waiting.push({ ...event, number: count.current++, time });
             if (waiting.length > 2 * eventsMax) waiting = waiting.slice(-eventsMax);
           }
         } catch (reason) {

@@ -11,14 +11,14 @@ import { mayEdit } from './access.ts';
 import { addressOf, type PageName, place } from './location.ts';
 import { CodePage, LoginAgain, LoginPage, SessionMenu } from './login.tsx';
 import { LostConnection } from './lost-connection.tsx';
-import { useAnswer } from './use-answer.ts';
+import { useResponse } from './use-response.ts';
 
 type Page = () => preact.JSX.Element | null;
 
 /** A page that is loaded when it is opened, which keeps the first download small. */
 function lazy(load: () => Promise<{ readonly Content: Page }>): Page {
   return () => {
-    const { value: loaded, error } = useAnswer(load, []);
+    const { value: loaded, error } = useResponse(load, []);
     if (error) return <Problem error={error} />;
     return loaded ? <loaded.Content /> : null;
   };

@@ -2,7 +2,7 @@ import { shellWord } from '@quorate/go-text';
 import { useState } from 'preact/hooks';
 import { cluster } from '../cluster/cluster-state.ts';
 import { fetchText } from '../gateway/call.ts';
-import { lostSinceMs, msSinceAnswer, noteSilence } from '../gateway/connection.ts';
+import { lostSinceMs, msSinceResponse, noteSilence } from '../gateway/connection.ts';
 import { listMembers, memberList } from '../gateway/members.ts';
 import { nameText, visibleText } from '../gateway/visible-text.ts';
 import { formatTime, hexId } from '../parts/format.ts';
@@ -20,7 +20,7 @@ const silenceMsMax = 3_000;
 export function LostConnection() {
   const [isCommandAlive, setCommandAlive] = useState(false);
   useInterval(async (signal) => {
-    if (memberList.value !== undefined && msSinceAnswer() < askMs) return;
+    if (memberList.value !== undefined && msSinceResponse() < askMs) return;
     await listMembers({ signal, timeoutMs: silenceMsMax }).catch(() => undefined);
     if (servedBy === 'command') {
       // It answers this without the cluster.
@@ -32,7 +32,7 @@ export function LostConnection() {
         ),
       );
     }
-    if (!signal.aborted && msSinceAnswer() > silenceMsMax) noteSilence();
+    if (!signal.aborted && msSinceResponse() > silenceMsMax) noteSilence();
   }, askMs);
   const sinceMs = lostSinceMs.value;
   if (sinceMs === undefined) return null;

@@ -3,7 +3,7 @@ import { GatewayError } from '../gateway/call.ts';
 import { keyText, parseKeyText } from '../gateway/visible-text.ts';
 import { Empty, Loading, Problem } from '../parts/parts.tsx';
 import { addressOf, goTo, keyFromAddress, keyToAddress, place } from '../shell/location.ts';
-import { useAnswer } from '../shell/use-answer.ts';
+import { useResponse } from '../shell/use-response.ts';
 import { readUsage } from './usage.ts';
 import { UsageTable } from './usage-table.tsx';
 
@@ -19,7 +19,7 @@ export function UsagePage() {
   const prefix = keyFromAddress(address);
   const [limit, setLimit] = useState(limitDefault);
   const [mayScan, setMayScan] = useState(false);
-  const { value, error, isLoading, reload } = useAnswer(
+  const { value, error, isLoading, reload } = useResponse(
     async (signal) => ({ address, ...(await readUsage({ prefix, limit, mayScan }, signal)) }),
     [address, limit, mayScan],
   );

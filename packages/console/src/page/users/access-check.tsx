@@ -3,7 +3,7 @@ import { nameText, parseKeyText } from '../gateway/visible-text.ts';
 import { describeRange, grantFor } from './permissions.ts';
 import type { Access } from './users.ts';
 
-/** Answers the question "may this user read that key?" and explains the answer. */
+/** Answers the question "may this user read that key?" and explains the response. */
 export function AccessCheck({ access }: { readonly access: Access }) {
   const [name, setName] = useState(access.users[0]?.name ?? '');
   const [wanted, setWanted] = useState<'READ' | 'WRITE'>('READ');

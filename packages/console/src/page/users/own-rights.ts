@@ -6,7 +6,7 @@ import { call, lacksQuorum } from '../gateway/call.ts';
 import { session } from '../gateway/session.ts';
 import { mayEdit, servedBy } from '../shell/access.ts';
 import { place } from '../shell/location.ts';
-import { useAnswer } from '../shell/use-answer.ts';
+import { useResponse } from '../shell/use-response.ts';
 import { ownName } from './own-name.ts';
 import { rootRole } from './permissions.ts';
 import { type KeyRange, rangesOf } from './readable-ranges.ts';
@@ -33,7 +33,7 @@ export const ownRights = signal<Rights | undefined>(undefined);
 
 /** Keeps {@link ownRights} up to date: asks after each login and whenever another page is opened. */
 export function useOwnRights(): void {
-  useAnswer(
+  useResponse(
     async (signal) => {
       const rights = await readRights(signal).catch(() => ownRights.peek() ?? { ...everything, isKnown: false });
       if (!signal.aborted) ownRights.value = rights;

@@ -3,8 +3,8 @@ import { useState } from 'preact/hooks';
 import { nameText } from '../gateway/visible-text.ts';
 import { CardTable, Empty, Loading, Problem } from '../parts/parts.tsx';
 import { mayEdit } from '../shell/access.ts';
-import { useAnswer } from '../shell/use-answer.ts';
 import { useInterval } from '../shell/use-interval.ts';
+import { useResponse } from '../shell/use-response.ts';
 import { AccessCheck } from './access-check.tsx';
 import { describeRange, kindWords, rootRole } from './permissions.ts';
 import { type Question, QuestionDialog } from './question-dialog.tsx';
@@ -14,7 +14,7 @@ import { type Access, readAccess, readAuthStatus } from './users.ts';
 const refreshMs = 3_000;
 
 export function UsersPage() {
-  const { value: access, error, reload } = useAnswer(readAccess, []);
+  const { value: access, error, reload } = useResponse(readAccess, []);
   const [question, ask] = useState<Question>();
   // The next dialog waits for the state after the user's own change, which it would otherwise take for a conflict.
   const [superseded, setSuperseded] = useState<Access>();

@@ -10,7 +10,7 @@ import {
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError } from '../../ctl-error.ts';
-import { messageAnswer } from '../../printing/message-answer.ts';
+import { messagePrintout } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
 
 const auth = services['etcdserverpb.Auth'];
@@ -45,7 +45,7 @@ export async function authStatus(context: CommandContext): Promise<void> {
   const { enabled, authRevision } = response;
   await print(
     context,
-    messageAnswer(AuthStatusResponse, response, {
+    messagePrintout(AuthStatusResponse, response, {
       simple: (out) => {
         out.line(`Authentication Status: ${enabled}`);
         out.line(`AuthRevision: ${authRevision}`);

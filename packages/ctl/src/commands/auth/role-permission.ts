@@ -13,9 +13,9 @@ import type { Flags } from '../../arguments/flags.ts';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
-import { doneAnswer } from '../../printing/message-answer.ts';
+import { donePrintout } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
-import { rangeParts } from './role-answer.ts';
+import { rangeParts } from './role-printout.ts';
 import { tellWiderPermissions } from './wider-permissions.ts';
 
 const auth = services['etcdserverpb.Auth'];
@@ -36,7 +36,7 @@ export async function roleGrantPermission(context: CommandContext): Promise<void
   const perm = Permission.create({ permType: permType as 0 | 1 | 2, key: from, rangeEnd });
   const request = AuthRoleGrantPermissionRequest.create({ name, perm });
   const response = await cluster.write(auth.RoleGrantPermission, request);
-  await print(context, doneAnswer(AuthRoleGrantPermissionResponse, response, `Role ${name} updated`));
+  await print(context, donePrintout(AuthRoleGrantPermissionResponse, response, `Role ${name} updated`));
   await tellWiderPermissions(context, cluster, name, perm);
   if (!flags.bool('prefix') || !context.tool.showsHints) return;
   const { neighboursOf } = await import('../keys/neighbours.ts');
@@ -55,7 +55,7 @@ export async function roleRevokePermission(context: CommandContext): Promise<voi
   using cluster = await Cluster.connect(context);
   const request = AuthRoleRevokePermissionRequest.create({ role, ...range });
   const response = await cluster.write(auth.RoleRevokePermission, request);
-  const done = doneAnswer(AuthRoleRevokePermissionResponse, response, '');
+  const done = donePrintout(AuthRoleRevokePermissionResponse, response, '');
   await print(context, {
     ...done,
     simple: (out) => {

@@ -12,10 +12,10 @@ import {
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
-import { doneAnswer, headerFields, messageAnswer } from '../../printing/message-answer.ts';
+import { donePrintout, headerFields, messagePrintout } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
 import { Name } from '../../printing/text-writer.ts';
-import { roleAnswer } from './role-answer.ts';
+import { rolePrintout } from './role-printout.ts';
 
 const auth = services['etcdserverpb.Auth'];
 
@@ -24,7 +24,7 @@ export async function roleAdd(context: CommandContext): Promise<void> {
   const name = roleArgument(context.args, 'add');
   using cluster = await Cluster.connect(context);
   const response = await cluster.write(auth.RoleAdd, AuthRoleAddRequest.create({ name }));
-  await print(context, doneAnswer(AuthRoleAddResponse, response, `Role ${name} created`));
+  await print(context, donePrintout(AuthRoleAddResponse, response, `Role ${name} created`));
 }
 
 /** `role delete <role name>` */
@@ -32,14 +32,14 @@ export async function roleDelete(context: CommandContext): Promise<void> {
   const role = roleArgument(context.args, 'delete');
   using cluster = await Cluster.connect(context);
   const response = await cluster.write(auth.RoleDelete, AuthRoleDeleteRequest.create({ role }));
-  await print(context, doneAnswer(AuthRoleDeleteResponse, response, `Role ${role} deleted`));
+  await print(context, donePrintout(AuthRoleDeleteResponse, response, `Role ${role} deleted`));
 }
 
 /** `role get <role name>` */
 export async function roleGet(context: CommandContext): Promise<void> {
   const role = roleArgument(context.args, 'get');
   using cluster = await Cluster.connect(context);
-  await print(context, roleAnswer(role, await cluster.read(auth.RoleGet, AuthRoleGetRequest.create({ role }))));
+  await print(context, rolePrintout(role, await cluster.read(auth.RoleGet, AuthRoleGetRequest.create({ role }))));
 }
 
 /** `role list` */
@@ -49,7 +49,7 @@ export async function roleList(context: CommandContext): Promise<void> {
   const response = await cluster.read(auth.RoleList, AuthRoleListRequest.create());
   await print(
     context,
-    messageAnswer(AuthRoleListResponse, response, {
+    messagePrintout(AuthRoleListResponse, response, {
       simple: (out) => {
         for (const role of response.roles) out.line(new Name(role));
       },

@@ -8,7 +8,7 @@ import {
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
-import { doneAnswer } from '../../printing/message-answer.ts';
+import { donePrintout } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
 import { readPassword } from '../../prompt/read-password.ts';
 import { userArgument } from './user.ts';
@@ -24,7 +24,7 @@ export async function userAdd(context: CommandContext): Promise<void> {
   const { name, password } = noPassword ? { name: argument, password: '' } : await newUser(context, argument);
   const request = AuthUserAddRequest.create({ name, password, options: { noPassword } });
   const response = await cluster.write(auth.UserAdd, request);
-  await print(context, doneAnswer(AuthUserAddResponse, response, `User ${name} created`));
+  await print(context, donePrintout(AuthUserAddResponse, response, `User ${name} created`));
 }
 
 /** `user passwd <user name>` */
@@ -34,7 +34,7 @@ export async function userPasswd(context: CommandContext): Promise<void> {
   const password = await askPassword(context, name);
   const request = AuthUserChangePasswordRequest.create({ name, password });
   const response = await cluster.write(auth.UserChangePassword, request);
-  await print(context, doneAnswer(AuthUserChangePasswordResponse, response, 'Password updated'));
+  await print(context, donePrintout(AuthUserChangePasswordResponse, response, 'Password updated'));
 }
 
 async function newUser(context: CommandContext, argument: string): Promise<{ name: string; password: string }> {

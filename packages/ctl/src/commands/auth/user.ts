@@ -16,10 +16,10 @@ import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
 import { writeText } from '../../ctl-io.ts';
-import { doneAnswer, messageAnswer } from '../../printing/message-answer.ts';
+import { donePrintout, messagePrintout } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
 import { Name } from '../../printing/text-writer.ts';
-import { roleAnswer } from './role-answer.ts';
+import { rolePrintout } from './role-printout.ts';
 
 const auth = services['etcdserverpb.Auth'];
 
@@ -28,7 +28,7 @@ export async function userDelete(context: CommandContext): Promise<void> {
   const name = userArgument(context.args, 'delete');
   using cluster = await Cluster.connect(context);
   const response = await cluster.write(auth.UserDelete, AuthUserDeleteRequest.create({ name }));
-  await print(context, doneAnswer(AuthUserDeleteResponse, response, `User ${name} deleted`));
+  await print(context, donePrintout(AuthUserDeleteResponse, response, `User ${name} deleted`));
 }
 
 /** `user get <user name>` */
@@ -38,13 +38,13 @@ export async function userGet(context: CommandContext): Promise<void> {
   const response = await cluster.read(auth.UserGet, AuthUserGetRequest.create({ name }));
   if (!context.flags.bool('detail')) {
     const simple = ['User: ', new Name(name), '\nRoles:', ...response.roles.flatMap((role) => [' ', new Name(role)])];
-    await print(context, messageAnswer(AuthUserGetResponse, response, { simple: (out) => out.line(...simple) }));
+    await print(context, messagePrintout(AuthUserGetResponse, response, { simple: (out) => out.line(...simple) }));
     return;
   }
   writeText(context.io.stdout, `User: ${name}\n`);
   for (const role of response.roles) {
     context.io.stdout.write('\n');
-    await print(context, roleAnswer(role, await cluster.read(auth.RoleGet, AuthRoleGetRequest.create({ role }))));
+    await print(context, rolePrintout(role, await cluster.read(auth.RoleGet, AuthRoleGetRequest.create({ role }))));
   }
 }
 
@@ -55,7 +55,7 @@ export async function userList(context: CommandContext): Promise<void> {
   const response = await cluster.read(auth.UserList, AuthUserListRequest.create());
   await print(
     context,
-    messageAnswer(AuthUserListResponse, response, {
+    messagePrintout(AuthUserListResponse, response, {
       simple: (out) => {
         for (const name of response.users) out.line(new Name(name));
       },
@@ -71,7 +71,7 @@ export async function userGrantRole(context: CommandContext): Promise<void> {
   }
   using cluster = await Cluster.connect(context);
   const response = await cluster.write(auth.UserGrantRole, AuthUserGrantRoleRequest.create({ user, role }));
-  await print(context, doneAnswer(AuthUserGrantRoleResponse, response, `Role ${role} is granted to user ${user}`));
+  await print(context, donePrintout(AuthUserGrantRoleResponse, response, `Role ${role} is granted to user ${user}`));
 }
 
 /** `user revoke-role <user name> <role name>` */
@@ -82,7 +82,7 @@ export async function userRevokeRole(context: CommandContext): Promise<void> {
   }
   using cluster = await Cluster.connect(context);
   const response = await cluster.write(auth.UserRevokeRole, AuthUserRevokeRoleRequest.create({ name, role }));
-  await print(context, doneAnswer(AuthUserRevokeRoleResponse, response, `Role ${role} is revoked from user ${name}`));
+  await print(context, donePrintout(AuthUserRevokeRoleResponse, response, `Role ${role} is revoked from user ${name}`));
 }
 
 /** Returns the user name, which must be the command's only argument. */

@@ -12,7 +12,7 @@ import type { CommandContext } from '../../command-spec.ts';
 import type { Cluster } from '../../connection/cluster.ts';
 import { CtlError } from '../../ctl-error.ts';
 import { TextWriter } from '../../printing/text-writer.ts';
-import { rangeParts } from './role-answer.ts';
+import { rangeParts } from './role-printout.ts';
 
 /**
  * Permissions add up, so granting less than a role already has changes nothing. Says so on standard error, with the

@@ -8,7 +8,7 @@ import { connectionSettings } from '../../connection/connection-settings.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
 
 /** Time for a member to answer, in milliseconds. */
-const answerMsMax = 5_000;
+const responseMsMax = 5_000;
 
 /** What a member says about its backups. It names its cluster only if that was restored. */
 export interface MemberBackups {
@@ -48,7 +48,7 @@ function variablesOf(endpoint: string, { tls }: ClientOptions): Promise<string> 
     ...(tls?.cert !== undefined && { cert: Buffer.from(tls.cert) }),
     ...(tls?.key !== undefined && { key: Buffer.from(tls.key) }),
     rejectUnauthorized: tls?.insecureSkipVerify !== true,
-    timeout: answerMsMax,
+    timeout: responseMsMax,
     authorities: () => authoritiesIn(tls?.ca),
     agent: url.isSecure && new TlsAgent(),
   };

@@ -77,7 +77,7 @@ async function makeDefault(
       await setTimeout(listEveryMs);
       if (io.interrupted.aborted) throw new CtlError(exitCode.error, 'interrupted');
       const catalogs = await readCatalogs(target, timeline.clusterId);
-      const newest = answerTo(timeline, before, catalogs);
+      const newest = responseTo(timeline, before, catalogs);
       if (newest === undefined) continue;
       if (newest.copies.length > 0) {
         io.stdout.write(`Stored a base backup in the new timeline ${shortIdOf(newest.timeline)}\n`);
@@ -99,7 +99,7 @@ async function makeDefault(
 }
 
 /** The new timeline that the writer of `asked` has begun for the request. A clone may begin one at the same time. */
-export function answerTo(
+export function responseTo(
   asked: Catalog['timeline'],
   before: readonly Catalog[],
   now: readonly Catalog[],

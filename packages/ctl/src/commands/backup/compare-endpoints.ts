@@ -24,12 +24,12 @@ export async function compareEndpoints(
   const isMajority = (count: number) => count > voters.length / 2;
   if (voters.length === 1) return { outvoted: [] };
   if (!isMajority(endpoints.length)) return undefined;
-  const answers: { endpoint: string; memberId: bigint | undefined; hash: string }[] = [];
+  const responses: { endpoint: string; memberId: bigint | undefined; hash: string }[] = [];
   const errors: string[] = [];
-  const votersOf = (some: typeof answers) => voters.filter(({ id }) => some.some(({ memberId }) => memberId === id));
+  const votersOf = (some: typeof responses) => voters.filter(({ id }) => some.some(({ memberId }) => memberId === id));
   const agreed = () =>
-    answers.find(({ hash }) => isMajority(votersOf(answers.filter((one) => one.hash === hash)).length));
-  const isDecided = () => agreed() && answers.some(({ endpoint }) => (wanted ?? endpoint) === endpoint);
+    responses.find(({ hash }) => isMajority(votersOf(responses.filter((one) => one.hash === hash)).length));
+  const isDecided = () => agreed() && responses.some(({ endpoint }) => (wanted ?? endpoint) === endpoint);
   const decided = Promise.withResolvers<void>();
   const unneeded = new AbortController();
   const asking = endpoints.map(async (endpoint) => {
@@ -39,7 +39,7 @@ export async function compareEndpoints(
       const [read, hash] = [pacedReader(client, options), createHash('sha256')];
       for (const section of sections)
         for await (const kv of keysIn(read, section, revision)) hash.update(KeyValue.encode(kv));
-      answers.push({ endpoint, memberId: header?.memberId, hash: hash.digest('hex').slice(0, 16) });
+      responses.push({ endpoint, memberId: header?.memberId, hash: hash.digest('hex').slice(0, 16) });
       if (isDecided()) decided.resolve();
     } catch (error) {
       errors.push(`${endpoint}: ${error instanceof Error ? error.message : error}`);
@@ -49,10 +49,10 @@ export async function compareEndpoints(
   unneeded.abort();
   const majority = agreed();
   if (isDecided())
-    return { outvoted: answers.filter(({ hash }) => hash !== majority?.hash).map((one) => one.endpoint) };
+    return { outvoted: responses.filter(({ hash }) => hash !== majority?.hash).map((one) => one.endpoint) };
   // Several endpoints may lead to one member.
-  if (majority === undefined && !isMajority(votersOf(answers).length + errors.length)) return undefined;
-  const problems = [...answers.map(({ endpoint, hash }) => `${endpoint}: hash ${hash}`), ...errors];
+  if (majority === undefined && !isMajority(votersOf(responses).length + errors.length)) return undefined;
+  const problems = [...responses.map(({ endpoint, hash }) => `${endpoint}: hash ${hash}`), ...errors];
   const error = new Error(`no majority confirms revision ${revision} (${problems.join('; ')})`);
-  throw Object.assign(error, { isDisputed: new Set(answers.map(({ hash }) => hash)).size > 1 });
+  throw Object.assign(error, { isDisputed: new Set(responses.map(({ hash }) => hash)).size > 1 });
 }

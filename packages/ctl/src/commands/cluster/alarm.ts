@@ -2,8 +2,8 @@ import { AlarmAction, AlarmRequest, AlarmResponse, AlarmTypeTable, services } fr
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
-import { field, headerFields, idField, messageAnswer } from '../../printing/message-answer.ts';
-import { type Answer, print } from '../../printing/print.ts';
+import { field, headerFields, idField, messagePrintout } from '../../printing/message-printout.ts';
+import { type Printout, print } from '../../printing/print.ts';
 
 const { Alarm } = services['etcdserverpb.Maintenance'];
 
@@ -11,7 +11,7 @@ const { Alarm } = services['etcdserverpb.Maintenance'];
 export async function alarmList(context: CommandContext): Promise<void> {
   if (context.args.length > 0) throw badArguments('alarm list command accepts no arguments');
   using cluster = await Cluster.connect(context);
-  await print(context, alarmAnswer(await cluster.read(Alarm, AlarmRequest.create({ action: AlarmAction.Get }))));
+  await print(context, alarmPrintout(await cluster.read(Alarm, AlarmRequest.create({ action: AlarmAction.Get }))));
 }
 
 /** `alarm disarm`: clears alarms one at a time, and prints those that were cleared. */
@@ -24,15 +24,15 @@ export async function alarmDisarm(context: CommandContext): Promise<void> {
     const request = AlarmRequest.create({ action: AlarmAction.Deactivate, memberId, alarm });
     disarmed.alarms.push(...(await cluster.write(Alarm, request)).alarms);
   }
-  await print(context, alarmAnswer(disarmed));
+  await print(context, alarmPrintout(disarmed));
 }
 
-function alarmAnswer(response: AlarmResponse): Answer {
+function alarmPrintout(response: AlarmResponse): Printout {
   const alarms = response.alarms.map(({ memberId, alarm }) => ({
     memberId,
     name: AlarmTypeTable.names.get(alarm) ?? String(alarm),
   }));
-  return messageAnswer(AlarmResponse, response, {
+  return messagePrintout(AlarmResponse, response, {
     simple: (out) => {
       for (const { memberId, name } of alarms) out.line(`memberID:${memberId} alarm:${name}`);
     },

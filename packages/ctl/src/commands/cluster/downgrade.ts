@@ -2,7 +2,7 @@ import { DowngradeAction, DowngradeRequest, DowngradeResponse, services } from '
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments } from '../../ctl-error.ts';
-import { messageAnswer } from '../../printing/message-answer.ts';
+import { messagePrintout } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
 
 /** `downgrade validate <X.Y>` */
@@ -31,7 +31,7 @@ async function downgrade(
   const response = await cluster.write(services['etcdserverpb.Maintenance'].Downgrade, request);
   await print(
     context,
-    messageAnswer(DowngradeResponse, response, {
+    messagePrintout(DowngradeResponse, response, {
       simple: (out) => out.line(`Downgrade ${name} success, cluster version ${response.version}`),
     }),
   );

@@ -6,7 +6,7 @@ import { Cluster } from '../../connection/cluster.ts';
 import { explainError } from '../../connection/explain-error.ts';
 import { badArguments, CtlError } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';
-import { rangeAnswer } from '../kv/kv-answers.ts';
+import { rangePrintout } from '../kv/kv-printouts.ts';
 import { closeTimeoutMs, untilEnd, withSession } from './held-session.ts';
 
 /** Time after which a candidate that has died drops out of the election. */
@@ -35,7 +35,7 @@ async function observe(context: CommandContext, cluster: Cluster, name: string):
   const client = await cluster.client();
   try {
     for await (const leader of client.election(losslessBytes(name)).observe({ signal })) {
-      if (leader !== undefined) await print(context, rangeAnswer(await proclaimed(cluster, leader)));
+      if (leader !== undefined) await print(context, rangePrintout(await proclaimed(cluster, leader)));
     }
   } catch (error) {
     if (!signal.aborted) throw explainError(error, context);
@@ -59,7 +59,7 @@ async function campaign(context: CommandContext, cluster: Cluster, name: string,
     const office = await client
       .election(losslessBytes(name))
       .campaign(losslessBytes(proposal), { session, signal: io.interrupted });
-    await print(context, rangeAnswer(await cluster.read(Range, RangeRequest.create({ key: office.key }))));
+    await print(context, rangePrintout(await cluster.read(Range, RangeRequest.create({ key: office.key }))));
     await untilEnd(office.signal, io.interrupted, 'elect: session expired');
     await office.resign({ timeoutMs: closeTimeoutMs }).catch(() => undefined);
   });

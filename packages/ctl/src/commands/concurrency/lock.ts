@@ -11,7 +11,7 @@ import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import type { CtlIo } from '../../ctl-io.ts';
 import { print } from '../../printing/print.ts';
-import { rangeAnswer } from '../kv/kv-answers.ts';
+import { rangePrintout } from '../kv/kv-printouts.ts';
 import { closeTimeoutMs, untilEnd, withSession } from './held-session.ts';
 
 /** How often to look whether a job that was told to stop has ended. */
@@ -28,16 +28,16 @@ export async function lock(context: CommandContext): Promise<void> {
   const client = await cluster.client();
   await withSession(context, client, flags.number('ttl'), async (session) => {
     const held = await client.mutex(losslessBytes(name)).acquire({ session, signal: io.interrupted });
-    const answer = await cluster.read(services['etcdserverpb.KV'].Range, RangeRequest.create({ key: held.key }));
-    if (answer.count === 0 || held.signal.aborted) throw new CtlError(exitCode.error, 'lock lost on init');
+    const response = await cluster.read(services['etcdserverpb.KV'].Range, RangeRequest.create({ key: held.key }));
+    if (response.count === 0 || held.signal.aborted) throw new CtlError(exitCode.error, 'lock lost on init');
     if (command.length === 0) {
-      await print(context, rangeAnswer(answer));
+      await print(context, rangePrintout(response));
       return await untilEnd(held.signal, io.interrupted, 'session expired');
     }
     io.interrupted.throwIfAborted();
     // etcdctl gives the command no input, and a loop around it may rely on that.
     const input = tool.name === 'etcdctl' ? 'ignore' : 'inherit';
-    const failure = await runJob(io, command, held, answer.header?.revision ?? held.revision, input);
+    const failure = await runJob(io, command, held, response.header?.revision ?? held.revision, input);
     if (held.signal.aborted) throw new CtlError(exitCode.error, '');
     // The news of a loss may still be on its way.
     const key = await client.kv.get(held.key, { timeoutMs: closeTimeoutMs }).catch(() => held.key);

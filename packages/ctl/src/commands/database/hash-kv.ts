@@ -6,8 +6,8 @@ import { Backend, type HashKvResult, Store } from '@quorate/mvcc-store';
 import { NodeClock, NodeDisk } from '@quorate/node-ports';
 import type { CommandContext } from '../../command-spec.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
-import { field } from '../../printing/message-answer.ts';
-import { type Answer, print } from '../../printing/print.ts';
+import { field } from '../../printing/message-printout.ts';
+import { type Printout, print } from '../../printing/print.ts';
 import { snapshotFailure } from '../snapshot/file-failure.ts';
 
 /** `hashkv <filename>`: prints the hash that `endpoint hashkv` reports for a member with this database. */
@@ -20,7 +20,7 @@ export async function hashKv(context: CommandContext): Promise<void> {
     throw new CtlError(exitCode.error, `stat ${path}: no such file or directory`);
   }
   try {
-    await print(context, hashAnswer(await hashOf(path, context.flags.number('rev'))));
+    await print(context, hashPrintout(await hashOf(path, context.flags.number('rev'))));
   } catch (error) {
     throw snapshotFailure(error, path);
   }
@@ -52,7 +52,7 @@ async function hashOf(path: string, revision: number): Promise<HashKvResult> {
   }
 }
 
-function hashAnswer({ hash, hashRevision, compactRevision }: HashKvResult): Answer {
+function hashPrintout({ hash, hashRevision, compactRevision }: HashKvResult): Printout {
   const row = [hash, hashRevision, compactRevision].map(String);
   return {
     simple: (out) => out.line(row.join(', ')),

@@ -9,7 +9,7 @@ const member = { id: '1', name: 'm1', status: {} } as MemberView;
 
 function filesIfHistoryFails(message: string) {
   const source: ClusterSource = {
-    call: async <Answer>() => ({ settings: '{}', log: '' }) as Answer,
+    call: async <Printout>() => ({ settings: '{}', log: '' }) as Printout,
     fetchText: () => Promise.reject(new Error(message)),
     keyText: String,
   };

@@ -60,7 +60,7 @@ export class MemberSource implements ClusterSource {
     );
   }
 
-  async call<Answer>(path: string, request: object, memberId?: string): Promise<Answer> {
+  async call<Printout>(path: string, request: object, memberId?: string): Promise<Printout> {
     const method = gatewayMethod(`/v3/${path}`);
     if (method === undefined) throw new Error(`the gateway has no method ${path}`);
     const endpoint = memberId === undefined ? undefined : await this.#endpointOf(memberId);
@@ -71,7 +71,7 @@ export class MemberSource implements ClusterSource {
         this.#chosen.clear();
         response = this.#list;
       }
-      return toJson(method.response, response) as Answer;
+      return toJson(method.response, response) as Printout;
     } catch (error) {
       throw withCause(error, endpoint);
     }

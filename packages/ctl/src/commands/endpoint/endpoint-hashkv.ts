@@ -6,8 +6,8 @@ import { longCall } from '../../connection/long-call.ts';
 import { alreadySaid, CtlError } from '../../ctl-error.ts';
 import { grownList } from '../../format/go-json.ts';
 import { messageJson } from '../../format/message-json.ts';
-import { field, headerFields, untyped } from '../../printing/message-answer.ts';
-import { type Answer, print } from '../../printing/print.ts';
+import { field, headerFields, untyped } from '../../printing/message-printout.ts';
+import { type Printout, print } from '../../printing/print.ts';
 
 interface EndpointHash {
   readonly endpoint: string;
@@ -31,11 +31,11 @@ export async function endpointHashKv(context: CommandContext): Promise<void> {
       failure = error;
     }
   }
-  await print(context, hashAnswer(hashes));
+  await print(context, hashPrintout(hashes));
   if (failure !== undefined) throw alreadySaid(context, failure);
 }
 
-function hashAnswer(hashes: readonly EndpointHash[]): Answer {
+function hashPrintout(hashes: readonly EndpointHash[]): Printout {
   const rows = hashes.map(({ endpoint, hash }) => [endpoint, String(hash.hash), String(hash.hashRevision)]);
   return {
     simple: (out) => {

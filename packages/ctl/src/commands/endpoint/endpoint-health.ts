@@ -4,8 +4,8 @@ import { databaseDamagedPrefix } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';
 import { alreadySaid, CtlError, exitCode } from '../../ctl-error.ts';
-import { field } from '../../printing/message-answer.ts';
-import { type Answer, print } from '../../printing/print.ts';
+import { field } from '../../printing/message-printout.ts';
+import { type Printout, print } from '../../printing/print.ts';
 
 interface Health {
   readonly endpoint: string;
@@ -21,7 +21,7 @@ export async function endpointHealth(context: CommandContext): Promise<number> {
   const endpoints = await chosenEndpoints(cluster, context.flags.bool('cluster'));
   const healths = await Promise.all(endpoints.map((endpoint) => checkEndpoint(cluster, endpoint)));
   const isSimple = context.flags.string('write-out') === 'simple';
-  if (!isSimple) await print(context, healthAnswer(healths));
+  if (!isSimple) await print(context, healthPrintout(healths));
   else for (const health of healths) context.io[health.isHealthy ? 'stdout' : 'stderr'].write(`${sentence(health)}\n`);
   if (healths.every(({ isHealthy }) => isHealthy)) return exitCode.ok;
   const hints = healths.flatMap(({ hint }) => hint ?? []);
@@ -81,7 +81,7 @@ function sentence({ endpoint, isHealthy, took, error }: Health): string {
     : `${endpoint} is unhealthy: failed to commit proposal: ${error}`;
 }
 
-function healthAnswer(healths: readonly Health[]): Answer {
+function healthPrintout(healths: readonly Health[]): Printout {
   return {
     simple: (out) => {
       for (const health of healths) out.line(sentence(health));

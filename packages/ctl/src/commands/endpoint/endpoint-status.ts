@@ -6,8 +6,8 @@ import { Cluster, chosenEndpoints } from '../../connection/cluster.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
 import { grownList } from '../../format/go-json.ts';
 import { messageJson } from '../../format/message-json.ts';
-import { field, headerFields, untyped } from '../../printing/message-answer.ts';
-import { type Answer, print } from '../../printing/print.ts';
+import { field, headerFields, untyped } from '../../printing/message-printout.ts';
+import { type Printout, print } from '../../printing/print.ts';
 import type { TextWriter } from '../../printing/text-writer.ts';
 import { humanBytes } from '../../text/humanize.ts';
 
@@ -20,11 +20,11 @@ interface EndpointStatus {
 export async function endpointStatus(context: CommandContext): Promise<number> {
   using cluster = await Cluster.connect(context);
   let code: number = exitCode.ok;
-  const answers: EndpointStatus[] = [];
+  const responses: EndpointStatus[] = [];
   for (const endpoint of await chosenEndpoints(cluster, context.flags.bool('cluster'))) {
     try {
       const method = services['etcdserverpb.Maintenance'].Status;
-      answers.push({ endpoint, status: await cluster.read(method, StatusRequest.create(), { endpoint }) });
+      responses.push({ endpoint, status: await cluster.read(method, StatusRequest.create(), { endpoint }) });
     } catch (error) {
       if (!(error instanceof CtlError)) throw error;
       context.io.stderr.write(`Failed to get the status of endpoint ${endpoint} (${error.message})\n`);
@@ -32,7 +32,7 @@ export async function endpointStatus(context: CommandContext): Promise<number> {
       code = exitCode.error;
     }
   }
-  await print(context, statusAnswer(answers));
+  await print(context, statusPrintout(responses));
   return code;
 }
 
@@ -55,22 +55,22 @@ const headings = [
   'Downgrade Enabled',
 ];
 
-function statusAnswer(answers: readonly EndpointStatus[]): Answer {
+function statusPrintout(responses: readonly EndpointStatus[]): Printout {
   return {
     simple: (out) => {
-      for (const answer of answers) out.line(rowOf(answer).join(', '));
+      for (const response of responses) out.line(rowOf(response).join(', '));
     },
     fields: (out) => {
-      for (const answer of answers) statusFields(out, answer);
+      for (const response of responses) statusFields(out, response);
     },
     json: () =>
       grownList(
-        answers.map(({ endpoint, status }) => ({
+        responses.map(({ endpoint, status }) => ({
           Endpoint: endpoint,
           Status: messageJson(untyped(StatusResponse), status),
         })),
       ),
-    table: () => ({ headings, rows: answers.map(rowOf) }),
+    table: () => ({ headings, rows: responses.map(rowOf) }),
   };
 }
 

@@ -7,11 +7,11 @@ const valid = '{\n  "a": 1\n}\n';
 const broken = '{\n  "a": 1,,\n}\n';
 
 /** Returns what was said. `answer` is what somebody types on a terminal; without it, there is none. */
-async function save(before: string, edited: string, answer?: string): Promise<string> {
+async function save(before: string, edited: string, response?: string): Promise<string> {
   const said: string[] = [];
-  const isTerminal = answer !== undefined;
+  const isTerminal = response !== undefined;
   const output = { isTerminal, columns: 80, write: (text: string | Uint8Array) => void said.push(`${text}`) };
-  const stdin = Object.assign(Readable.from([`${answer}\n`]), { isTTY: isTerminal });
+  const stdin = Object.assign(Readable.from([`${response}\n`]), { isTTY: isTerminal });
   const io: CtlIo = { stdin, stdout: output, stderr: output, env: {}, interrupted: new AbortController().signal };
   await acceptBrokenJson(io, 'k', before, edited);
   return said.join('');

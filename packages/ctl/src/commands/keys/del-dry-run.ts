@@ -4,7 +4,7 @@ import { Cluster } from '../../connection/cluster.ts';
 import { print } from '../../printing/print.ts';
 import { keyCount } from '../../text/key-count.ts';
 import { deleteRequest } from '../kv/del.ts';
-import { rangeAnswer } from '../kv/kv-answers.ts';
+import { rangePrintout } from '../kv/kv-printouts.ts';
 
 /** `del --dry-run`: prints the keys that `del` would delete. Their number goes to standard error. */
 export async function delDryRun(context: CommandContext): Promise<void> {
@@ -12,9 +12,9 @@ export async function delDryRun(context: CommandContext): Promise<void> {
   using cluster = await Cluster.connect(context);
   const request = RangeRequest.create({ key, rangeEnd, keysOnly: !prevKv });
   const response = await cluster.read(services['etcdserverpb.KV'].Range, request);
-  const answer = rangeAnswer(RangeResponse.create(response));
+  const printout = rangePrintout(RangeResponse.create(response));
   await print(context, {
-    ...answer,
+    ...printout,
     simple: (out) => {
       for (const pair of response.kvs) {
         out.keyLine(pair.key);

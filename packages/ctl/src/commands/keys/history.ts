@@ -6,8 +6,8 @@ import { explainError } from '../../connection/explain-error.ts';
 import { pastChanges } from '../../connection/past-changes.ts';
 import { badArguments } from '../../ctl-error.ts';
 import { messageJson } from '../../format/message-json.ts';
-import { field, keyValueFields, untyped } from '../../printing/message-answer.ts';
-import { type Answer, print } from '../../printing/print.ts';
+import { field, keyValueFields, untyped } from '../../printing/message-printout.ts';
+import { type Printout, print } from '../../printing/print.ts';
 import type { OutputPart } from '../../printing/text-writer.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
 import { inSnapshotIfLarge, StallRefused } from '../usage/in-snapshot-if-large.ts';
@@ -29,7 +29,7 @@ export async function history(context: CommandContext): Promise<void> {
     }
     const differences = flags.bool('diff') ? await differencesOf(changes) : undefined;
     const first = -flags.number('limit');
-    await print(context, historyAnswer(changes.slice(first), differences?.slice(first)));
+    await print(context, historyPrintout(changes.slice(first), differences?.slice(first)));
     if (io.stderr.isTerminal && changes.length > 1)
       io.stderr.write('To write an old value again, add --restore REVISION.\n');
   } catch (error) {
@@ -102,7 +102,7 @@ async function differencesOf(changes: readonly WatchEvent[]): Promise<readonly O
   return await Promise.all(values.map((value, index) => changeLines(values[index - 1], value)));
 }
 
-function historyAnswer(changes: readonly WatchEvent[], differences?: readonly OutputPart[][][]): Answer {
+function historyPrintout(changes: readonly WatchEvent[], differences?: readonly OutputPart[][][]): Printout {
   return {
     simple: (out) => {
       for (const [index, change] of changes.entries()) {

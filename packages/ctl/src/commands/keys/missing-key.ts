@@ -54,11 +54,11 @@ async function similarKeys(context: CommandContext, cluster: Cluster, key: strin
 }
 
 async function existing(cluster: Cluster, keys: readonly string[]): Promise<readonly string[]> {
-  const answers = await Promise.all(
+  const responses = await Promise.all(
     keys.map((key) => {
       const request = RangeRequest.create({ key: Buffer.from(key), countOnly: true });
       return cluster.read(services['etcdserverpb.KV'].Range, request);
     }),
   );
-  return keys.filter((_, index) => answers[index]?.count === 1);
+  return keys.filter((_, index) => responses[index]?.count === 1);
 }

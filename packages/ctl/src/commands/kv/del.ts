@@ -9,7 +9,7 @@ import { isConfirmed } from '../../prompt/is-confirmed.ts';
 import { pause } from '../../prompt/until-interrupted.ts';
 import { explainNothing } from './explain-nothing.ts';
 import { selectKeys } from './key-selection.ts';
-import { deleteAnswer } from './kv-answers.ts';
+import { deletePrintout } from './kv-printouts.ts';
 
 /** Time to interrupt the deletion of a range, in milliseconds. */
 const reconsiderMs = 2_000;
@@ -21,7 +21,7 @@ export async function del(context: CommandContext): Promise<void> {
   using cluster = await Cluster.connect(context);
   if (context.flags.bool('prefix')) await confirmPrefix(context, cluster);
   const response = await cluster.write(services['etcdserverpb.KV'].DeleteRange, request);
-  await print(context, deleteAnswer(response));
+  await print(context, deletePrintout(response));
   if (response.deleted === 0) await explainNothing(context, cluster);
 }
 

@@ -4,11 +4,11 @@ import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import type { GoJson } from '../../format/go-json.ts';
 import { messageJson } from '../../format/message-json.ts';
-import { untyped } from '../../printing/message-answer.ts';
+import { untyped } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
 import { TextWriter } from '../../printing/text-writer.ts';
 import { explainNothing } from './explain-nothing.ts';
-import { rangeAnswer } from './kv-answers.ts';
+import { rangePrintout } from './kv-printouts.ts';
 import { rangeRequest } from './range-request.ts';
 
 /** The formats in which the console exports keys, by their names for `--write-out`. */
@@ -54,7 +54,7 @@ async function printRange(context: CommandContext, response: RangeResponse, valu
     out.put(() => valueDocuments(values()));
   } else {
     const decoded = () => decodedJson(response, flags.bool('keys-only'));
-    return print(context, { ...rangeAnswer(response, valueOnly), raw: values, decoded });
+    return print(context, { ...rangePrintout(response, valueOnly), raw: values, decoded });
   }
   await out.printTo(io.stdout);
 }

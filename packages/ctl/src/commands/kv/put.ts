@@ -8,7 +8,7 @@ import { badArguments } from '../../ctl-error.ts';
 import { print } from '../../printing/print.ts';
 import { untilInterrupted } from '../../prompt/until-interrupted.ts';
 import { parseHexId } from '../../text/parse-hex-id.ts';
-import { putAnswer } from './kv-answers.ts';
+import { putPrintout } from './kv-printouts.ts';
 
 /** `put <key> <value>` */
 export async function put(context: CommandContext): Promise<void> {
@@ -21,7 +21,7 @@ export async function put(context: CommandContext): Promise<void> {
   const readsInput = args.length === 1 && !flags.bool('ignore-value') && io.stdin.isTTY !== true;
   const request = putRequest(args, flags, readsInput ? await untilInterrupted(io, buffer(io.stdin)) : undefined);
   using cluster = await Cluster.connect(context);
-  await print(context, putAnswer(await cluster.write(services['etcdserverpb.KV'].Put, request)));
+  await print(context, putPrintout(await cluster.write(services['etcdserverpb.KV'].Put, request)));
 }
 
 /** Builds the request from the arguments and flags of `put`. `input` is the value if the arguments have none. */

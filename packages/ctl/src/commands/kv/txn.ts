@@ -11,7 +11,7 @@ import { delFlags, getFlags, putFlags } from './kv-flags.ts';
 import { parseCompare } from './parse-compare.ts';
 import { putRequest } from './put.ts';
 import { rangeRequest } from './range-request.ts';
-import { txnAnswer } from './txn-answer.ts';
+import { txnPrintout } from './txn-printout.ts';
 
 const operations = { get: getFlags, put: putFlags, del: delFlags };
 
@@ -24,7 +24,7 @@ export async function txn(context: CommandContext): Promise<void> {
   const success = await readPart(context, 'success requests (get, put, del):', parseOperation);
   const failure = await readPart(context, 'failure requests (get, put, del):', parseOperation);
   const request = TxnRequest.create({ compare, success, failure });
-  await print(context, txnAnswer(await cluster.write(services['etcdserverpb.KV'].Txn, request)));
+  await print(context, txnPrintout(await cluster.write(services['etcdserverpb.KV'].Txn, request)));
 }
 
 /** Reads up to a blank line. */

@@ -1,7 +1,7 @@
 import { ResponseHeader } from '@quorate/protocol';
 import type { GoJson } from '../../format/go-json.ts';
 import { messageJson } from '../../format/message-json.ts';
-import { untyped } from '../../printing/message-answer.ts';
+import { untyped } from '../../printing/message-printout.ts';
 
 /** The fields of a header, for responses in which Go's client mixes them with the response's own fields. */
 export function headerJson(header: ResponseHeader | undefined): Readonly<Record<string, GoJson>> {

@@ -2,8 +2,8 @@ import { LeaseKeepAliveResponse, services } from '@quorate/protocol';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
-import { field, headerFields, leaseField, messageAnswer } from '../../printing/message-answer.ts';
-import { type Answer, print } from '../../printing/print.ts';
+import { field, headerFields, leaseField, messagePrintout } from '../../printing/message-printout.ts';
+import { type Printout, print } from '../../printing/print.ts';
 import { pause } from '../../prompt/until-interrupted.ts';
 import { hexLease } from '../../text/hex-bytes.ts';
 import { headerBytes, headerJson } from './header-json.ts';
@@ -30,18 +30,18 @@ export async function keepAlive(context: CommandContext): Promise<void> {
   const first = await renew(flags.milliseconds('command-timeout'));
   if (flags.bool('once')) {
     if (first.ttl <= 0) throw new CtlError(exitCode.badConnection, 'etcdserver: requested lease not found');
-    await print(context, keepAliveAnswer(first));
+    await print(context, keepAlivePrintout(first));
     return;
   }
-  for (let answer: LeaseKeepAliveResponse | undefined = first; answer !== undefined && answer.ttl > 0; ) {
-    await print(context, keepAliveAnswer(answer));
-    const lifeMs = answer.ttl * millisecondsPerSecond;
+  for (let reply: LeaseKeepAliveResponse | undefined = first; reply !== undefined && reply.ttl > 0; ) {
+    await print(context, keepAlivePrintout(reply));
+    const lifeMs = reply.ttl * millisecondsPerSecond;
     const endsMs = performance.now() + lifeMs;
     await pause(io, lifeMs / renewalsPerTtl);
     // The member may be restarting, so try until the lease must have expired.
-    for (answer = undefined; answer === undefined && performance.now() < endsMs; ) {
+    for (reply = undefined; reply === undefined && performance.now() < endsMs; ) {
       try {
-        answer = await renew(Math.max(endsMs - performance.now(), 1));
+        reply = await renew(Math.max(endsMs - performance.now(), 1));
       } catch (error) {
         if (!(error instanceof CtlError)) throw error;
         await pause(io, retryMs);
@@ -51,9 +51,9 @@ export async function keepAlive(context: CommandContext): Promise<void> {
   io.stdout.write(`lease ${hexLease(id)} expired or revoked.\n`);
 }
 
-function keepAliveAnswer(response: LeaseKeepAliveResponse): Answer {
+function keepAlivePrintout(response: LeaseKeepAliveResponse): Printout {
   const { header, id, ttl } = response;
-  return messageAnswer(LeaseKeepAliveResponse, response, {
+  return messagePrintout(LeaseKeepAliveResponse, response, {
     simple: (out) => out.line(`lease ${hexLease(id)} keepalived with TTL(${ttl})`),
     fields: (out) => {
       headerFields(out, header);

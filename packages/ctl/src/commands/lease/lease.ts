@@ -11,13 +11,13 @@ import {
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError } from '../../ctl-error.ts';
-import { doneAnswer, field, headerFields, leaseField, messageAnswer } from '../../printing/message-answer.ts';
+import { donePrintout, field, headerFields, leaseField, messagePrintout } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
 import { hexLease } from '../../text/hex-bytes.ts';
 import { parseHexId } from '../../text/parse-hex-id.ts';
 import { nearestSafe, parseInteger } from '../../text/parse-integer.ts';
 import { headerBytes, headerJson } from './header-json.ts';
-import { timeToLiveAnswer } from './time-to-live-answer.ts';
+import { timeToLivePrintout } from './time-to-live-printout.ts';
 
 const leases = services['etcdserverpb.Lease'];
 
@@ -31,7 +31,7 @@ export async function grant(context: CommandContext): Promise<void> {
   const response = await withPrefix('failed to grant lease', cluster.write(leases.LeaseGrant, request));
   await print(
     context,
-    messageAnswer(LeaseGrantResponse, response, {
+    messagePrintout(LeaseGrantResponse, response, {
       simple: (out) => out.line(`lease ${hexLease(response.id)} granted with TTL(${response.ttl}s)`),
       fields: (out) => {
         headerFields(out, response.header);
@@ -50,7 +50,7 @@ export async function revoke(context: CommandContext): Promise<void> {
   using cluster = await Cluster.connect(context);
   const request = LeaseRevokeRequest.create({ id });
   const response = await withPrefix('failed to revoke lease', cluster.write(leases.LeaseRevoke, request));
-  await print(context, doneAnswer(LeaseRevokeResponse, response, `lease ${hexLease(id)} revoked`));
+  await print(context, donePrintout(LeaseRevokeResponse, response, `lease ${hexLease(id)} revoked`));
 }
 
 /** `lease timetolive <leaseID>` */
@@ -59,7 +59,7 @@ export async function timeToLive(context: CommandContext): Promise<void> {
   const keys = context.flags.bool('keys');
   using cluster = await Cluster.connect(context);
   const response = await cluster.read(leases.LeaseTimeToLive, LeaseTimeToLiveRequest.create({ id, keys }));
-  await print(context, timeToLiveAnswer(response, keys));
+  await print(context, timeToLivePrintout(response, keys));
 }
 
 /** `lease list` */
@@ -69,7 +69,7 @@ export async function list(context: CommandContext): Promise<void> {
   const ids = response.leases.map(({ id }) => id);
   await print(
     context,
-    messageAnswer(LeaseLeasesResponse, response, {
+    messagePrintout(LeaseLeasesResponse, response, {
       simple: (out) => {
         out.line(`found ${ids.length} leases`);
         for (const id of ids) out.line(hexLease(id));

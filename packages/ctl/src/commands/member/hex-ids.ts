@@ -1,15 +1,15 @@
 import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { type GoJson, isList } from '../../format/go-json.ts';
-import type { Answer } from '../../printing/print.ts';
+import type { Printout } from '../../printing/print.ts';
 
 const idNames = new Set(['cluster_id', 'member_id', 'ID']);
 
 /** With `--hex`, shows the ids in the JSON of member commands as hexadecimal strings. */
-export function withHexIds({ flags }: CommandContext, answer: Answer): Answer {
-  const { json } = answer;
-  if (json === undefined || !flags.bool('hex')) return answer;
-  return { ...answer, json: () => hexed(json()) };
+export function withHexIds({ flags }: CommandContext, printout: Printout): Printout {
+  const { json } = printout;
+  if (json === undefined || !flags.bool('hex')) return printout;
+  return { ...printout, json: () => hexed(json()) };
 }
 
 function hexed(value: GoJson): GoJson {

@@ -5,7 +5,7 @@ import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
 import { writeText } from '../../ctl-io.ts';
-import { messageAnswer } from '../../printing/message-answer.ts';
+import { messagePrintout } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
 import { listOf, membersCalled } from './find-member.ts';
 import { withHexIds } from './hex-ids.ts';
@@ -35,10 +35,10 @@ export async function memberAdd(context: CommandContext): Promise<void> {
     : await cluster.write(method, MemberAddRequest.create({ peerUrls, isLearner }));
   const id = hexId(response.member?.id ?? 0n).padStart(16);
   const clusterId = hexId(response.header?.clusterId ?? 0n).padStart(16);
-  const answer = messageAnswer(MemberAddResponse, response, {
+  const printout = messagePrintout(MemberAddResponse, response, {
     simple: (out) => out.line(`Member ${id} added ${isLearner ? 'as learner ' : ''}to cluster ${clusterId}`),
   });
-  await print(context, withHexIds(context, answer));
+  await print(context, withHexIds(context, printout));
   if (!isLearner && response.members.filter((member) => !member.isLearner).length === 2) {
     writeText(io.stderr, secondVoterWarning);
   }

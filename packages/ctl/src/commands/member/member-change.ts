@@ -13,7 +13,7 @@ import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
-import { messageAnswer } from '../../printing/message-answer.ts';
+import { messagePrintout } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
 import { findMember } from './find-member.ts';
 import { withHexIds } from './hex-ids.ts';
@@ -31,7 +31,7 @@ export async function memberRemove(context: CommandContext): Promise<void> {
   const sentence = memberSentence(id, 'removed from', response.header);
   await print(
     context,
-    withHexIds(context, messageAnswer(MemberRemoveResponse, response, { simple: (out) => out.line(sentence) })),
+    withHexIds(context, messagePrintout(MemberRemoveResponse, response, { simple: (out) => out.line(sentence) })),
   );
 }
 
@@ -45,7 +45,7 @@ export async function memberUpdate(context: CommandContext): Promise<void> {
   const sentence = memberSentence(id, 'updated in', response.header);
   await print(
     context,
-    withHexIds(context, messageAnswer(MemberUpdateResponse, response, { simple: (out) => out.line(sentence) })),
+    withHexIds(context, messagePrintout(MemberUpdateResponse, response, { simple: (out) => out.line(sentence) })),
   );
 }
 
@@ -56,7 +56,7 @@ export async function memberPromote(context: CommandContext): Promise<void> {
   const { id } = await findMember(context, cluster, word, badId);
   const response = await cluster.write(members.MemberPromote, MemberPromoteRequest.create({ id }));
   const sentence = memberSentence(id, 'promoted in', response.header);
-  await print(context, messageAnswer(MemberPromoteResponse, response, { simple: (out) => out.line(sentence) }));
+  await print(context, messagePrintout(MemberPromoteResponse, response, { simple: (out) => out.line(sentence) }));
 }
 
 function memberSentence(id: bigint, did: string, header: ResponseHeader | undefined): string {

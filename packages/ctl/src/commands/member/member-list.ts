@@ -3,8 +3,8 @@ import { type Member, MemberListRequest, MemberListResponse, services } from '@q
 import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
-import { field, headerFields, idField, messageAnswer } from '../../printing/message-answer.ts';
-import { type Answer, print } from '../../printing/print.ts';
+import { field, headerFields, idField, messagePrintout } from '../../printing/message-printout.ts';
+import { type Printout, print } from '../../printing/print.ts';
 import { Name } from '../../printing/text-writer.ts';
 import { isSerializable } from '../kv/range-request.ts';
 import { withHexIds } from './hex-ids.ts';
@@ -14,10 +14,10 @@ export async function memberList(context: CommandContext): Promise<void> {
   const request = MemberListRequest.create({ linearizable: !isSerializable(context.flags) });
   using cluster = await Cluster.connect(context);
   const response = await cluster.read(services['etcdserverpb.Cluster'].MemberList, request);
-  await print(context, withHexIds(context, memberListAnswer(response, context)));
+  await print(context, withHexIds(context, memberListResponse(response, context)));
 }
 
-function memberListAnswer(response: MemberListResponse, { tool }: CommandContext): Answer {
+function memberListResponse(response: MemberListResponse, { tool }: CommandContext): Printout {
   const { header, members } = response;
   // Founders and successors have a name before they run, but no client URLs. Scripts expect etcdctl to call such
   // founders started.
@@ -32,7 +32,7 @@ function memberListAnswer(response: MemberListResponse, { tool }: CommandContext
     String(member.isLearner),
   ]);
   return {
-    ...messageAnswer(MemberListResponse, response, {
+    ...messagePrintout(MemberListResponse, response, {
       simple: (out) => {
         for (const row of rows) out.line(new Name(row.join(', ')));
       },

@@ -6,7 +6,7 @@ import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError, exitCode, isUnimplemented } from '../../ctl-error.ts';
-import { messageAnswer } from '../../printing/message-answer.ts';
+import { messagePrintout } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
 import { memberCalled } from './find-member.ts';
 import { withHexIds } from './hex-ids.ts';
@@ -39,7 +39,7 @@ export async function memberReplace(context: CommandContext): Promise<void> {
   // etcd keeps no name for a member that has not started.
   const ownName = lost.name || (memberCalled(name, members) ? '' : name);
   const peers = response.members.map((member) => ({ ...member, id: hexId(member.id) }));
-  const answer = messageAnswer(MemberAddResponse, response, {
+  const printout = messagePrintout(MemberAddResponse, response, {
     simple: (out) => {
       if (!listed) out.line(`Member ${name} was added as the learner ${id}; nothing was removed.`);
       else out.line(`Member ${name} ${isWaiting ? 'is waiting to start as' : 'was replaced by'} the learner ${id}.`);
@@ -50,7 +50,7 @@ export async function memberReplace(context: CommandContext): Promise<void> {
         out.line(`When it has caught up, run: ${cluster.commandFor('member', 'promote', id)}`);
     },
   });
-  await print(context, withHexIds(context, answer));
+  await print(context, withHexIds(context, printout));
 }
 
 /** Finds a member by name or id. Undefined if it is gone, and `peerUrls` say where its successor will run. */

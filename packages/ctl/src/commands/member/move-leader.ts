@@ -3,7 +3,7 @@ import { hexId } from '@quorate/protocol/conventions';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
 import { badArguments, CtlError } from '../../ctl-error.ts';
-import { messageAnswer } from '../../printing/message-answer.ts';
+import { messagePrintout } from '../../printing/message-printout.ts';
 import { print } from '../../printing/print.ts';
 import { findMember } from './find-member.ts';
 
@@ -26,7 +26,7 @@ export async function moveLeader(context: CommandContext): Promise<void> {
   });
   await print(
     context,
-    messageAnswer(MoveLeaderResponse, response, {
+    messagePrintout(MoveLeaderResponse, response, {
       simple: (out) => out.line(`Leadership transferred from ${hexId(id)} to ${hexId(target)}`),
     }),
   );

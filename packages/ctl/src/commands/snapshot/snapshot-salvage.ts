@@ -3,7 +3,7 @@ import { SnapshotError } from '@quorate/snapshot';
 import { type SalvageReport, salvageSnapshot } from '@quorate/snapshot/files';
 import type { CommandContext } from '../../command-spec.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
-import { type Answer, outputFormat, print } from '../../printing/print.ts';
+import { outputFormat, type Printout, print } from '../../printing/print.ts';
 import { fileFailure } from './file-failure.ts';
 
 /** `snapshot salvage <filename>...` */
@@ -21,7 +21,7 @@ export async function snapshotSalvage(context: CommandContext): Promise<void> {
     const exists = error instanceof SnapshotError && error.code === 'not-empty';
     throw exists ? new CtlError(exitCode.error, error.message, 'Choose another --output.') : fileFailure(error);
   });
-  await print(context, salvageAnswer(report, output));
+  await print(context, salvagePrintout(report, output));
   if (report.isComplete) return;
   throw new CtlError(
     exitCode.invalidInput,
@@ -30,7 +30,7 @@ export async function snapshotSalvage(context: CommandContext): Promise<void> {
   );
 }
 
-function salvageAnswer(report: SalvageReport, output: string): Answer {
+function salvagePrintout(report: SalvageReport, output: string): Printout {
   const { revision, compactRevision, keyCount, isComplete, findings, unreadableRevisions, doubts, notes } = report;
   return {
     simple: (out) => {

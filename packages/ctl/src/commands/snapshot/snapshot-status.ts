@@ -2,8 +2,8 @@ import { NodeClock, NodeDisk } from '@quorate/node-ports';
 import { databaseSnapshotStatus, type SnapshotStatus } from '@quorate/snapshot';
 import type { CommandContext } from '../../command-spec.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
-import { field } from '../../printing/message-answer.ts';
-import { type Answer, outputFormat, print } from '../../printing/print.ts';
+import { field } from '../../printing/message-printout.ts';
+import { outputFormat, type Printout, print } from '../../printing/print.ts';
 import { ProgressBar } from '../../progress/progress-bar.ts';
 import { humanBytes } from '../../text/humanize.ts';
 import { snapshotFailure } from './file-failure.ts';
@@ -24,10 +24,10 @@ export async function snapshotStatus(context: CommandContext): Promise<void> {
     throw snapshotFailure(error, path);
   });
   bar[Symbol.dispose]();
-  await print(context, statusAnswer(status));
+  await print(context, statusPrintout(status));
 }
 
-function statusAnswer({ hash, revision, totalKey, totalSize, version }: SnapshotStatus): Answer {
+function statusPrintout({ hash, revision, totalKey, totalSize, version }: SnapshotStatus): Printout {
   const row = [hash.toString(16), String(revision), String(totalKey), humanBytes(totalSize), version];
   return {
     simple: (out) => out.line(row.join(', ')),

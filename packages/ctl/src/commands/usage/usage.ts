@@ -11,7 +11,7 @@ import { badArguments, isUnimplemented } from '../../ctl-error.ts';
 import { outputFormat, print } from '../../printing/print.ts';
 import { ElapsedTime } from '../../progress/elapsed-time.ts';
 import { inSnapshotIfLarge } from './in-snapshot-if-large.ts';
-import { usageAnswer } from './usage-answer.ts';
+import { usagePrintout } from './usage-printout.ts';
 
 const limitMax = 100;
 
@@ -86,7 +86,7 @@ async function show(
 ): Promise<void> {
   const { args, io } = context;
   if (response.isPartial) io.stderr.write('These are only the keys that you may read.\n');
-  await print(context, usageAnswer(response, await usageView(response, { keyText, readValue })));
+  await print(context, usagePrintout(response, await usageView(response, { keyText, readValue })));
   const [given = ''] = args;
   if (response.total?.versions === 0 && existsSync(given) && !context.flags.isGiven('file')) {
     io.stderr.write('To count in a file, name it with --file.\n');

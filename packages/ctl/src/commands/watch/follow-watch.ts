@@ -17,8 +17,8 @@ import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { writeText } from '../../ctl-io.ts';
 import { print } from '../../printing/print.ts';
 import { untilInterrupted } from '../../prompt/until-interrupted.ts';
-import { eventName, watchAnswer } from './watch-answer.ts';
 import type { WatchTarget } from './watch-arguments.ts';
+import { eventName, watchPrintout } from './watch-printout.ts';
 
 /**
  * Starts a watch that resumes where it stopped when a member is lost.
@@ -68,7 +68,10 @@ export async function followWatch(
     const reason =
       error.code === 'compacted' ? 'etcdserver: mvcc: required revision has been compacted' : serverText(error);
     writeText(context.io.stderr, `watch was canceled (${reason})\n`);
-    await print(context, watchAnswer(WatchResponse.create({ header: error.header, canceled: true, compactRevision })));
+    await print(
+      context,
+      watchPrintout(WatchResponse.create({ header: error.header, canceled: true, compactRevision })),
+    );
     return explained instanceof CtlError ? explained.hint : undefined;
   }
 }
@@ -78,7 +81,7 @@ async function showBatch(context: CommandContext, { command }: WatchTarget, batc
   const { io } = context;
   const [events, revision] = [batch.events.map(eventOf), String(batch.header?.revision ?? 0)];
   if (events.length === 0) io.stdout.write(`progress notify: ${revision}\n`);
-  await print(context, watchAnswer(WatchResponse.create({ header: batch.header, events })));
+  await print(context, watchPrintout(WatchResponse.create({ header: batch.header, events })));
   for (const { type, kv } of command.length === 0 ? [] : events) {
     if (io.interrupted.aborted) return;
     const variables = {

@@ -27,7 +27,7 @@ function hintWhenLate({ tool, flags, io }: CommandContext, cluster: Cluster, wat
   const timer = tool.showsHints
     ? setTimeout(
         () => {
-          void cluster.noAnswerHint().then((hint) => io.stderr.write(`Hint: ${hint} Still waiting.\n`));
+          void cluster.noResponseHint().then((hint) => io.stderr.write(`Hint: ${hint} Still waiting.\n`));
         },
         Math.min(flags.milliseconds('command-timeout'), hostTimerMsMax),
       )

@@ -1,6 +1,6 @@
 import { type KeyValue, type LeaderKey, services } from '@quorate/protocol';
 import type { Call } from '../../rpc/call.ts';
-import { answerOneRequest, streaming, unary } from '../../rpc/define-method.ts';
+import { respondToOneRequest, streaming, unary } from '../../rpc/define-method.ts';
 import type { AnyMethod } from '../../rpc/method.ts';
 import { RpcError } from '../../status/rpc-error.ts';
 import { StatusCode } from '../../status/status-code.ts';
@@ -52,7 +52,7 @@ export function electionMethods(backend: EtcdBackend): AnyMethod[] {
     ),
     streaming(
       service.Observe,
-      answerOneRequest((request, _raw, call) =>
+      respondToOneRequest((request, _raw, call) =>
         asClientError(() => observeLeaders(backend, Uint8Array.from(request.name), call)),
       ),
     ),

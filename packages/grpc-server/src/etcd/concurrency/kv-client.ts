@@ -18,7 +18,7 @@ import { type EncodedMessage, joinMessage } from '../../message/framing.ts';
 import type { Call, Responder } from '../../rpc/call.ts';
 import { RpcError } from '../../status/rpc-error.ts';
 import { StatusCode } from '../../status/status-code.ts';
-import type { KvBackend, WriteAnswer } from '../backend.ts';
+import type { KvBackend, WriteResponse } from '../backend.ts';
 import { toEtcdError } from '../etcd-errors.ts';
 
 /** Keys and values, for services that are clients of the store themselves. */
@@ -38,26 +38,26 @@ export class KvClient {
 
   async txn(fields: Partial<TxnRequest>): Promise<TxnResponse> {
     const request = TxnRequest.create(fields);
-    const answer = await written((responder) =>
+    const response = await written((responder) =>
       this.#kv.txn(request, TxnRequest.encode(request), this.#call, responder),
     );
-    return TxnResponse.decode(joinMessage(answer));
+    return TxnResponse.decode(joinMessage(response));
   }
 
   async delete(key: Uint8Array): Promise<DeleteRangeResponse> {
     const request = DeleteRangeRequest.create({ key });
-    const answer = await written((responder) =>
+    const response = await written((responder) =>
       this.#kv.deleteRange(request, DeleteRangeRequest.encode(request), this.#call, responder),
     );
-    return DeleteRangeResponse.decode(joinMessage(answer));
+    return DeleteRangeResponse.decode(joinMessage(response));
   }
 }
 
-/** The answer to a write, which the backend returns or passes to the responder. */
-function written(write: (responder: Responder) => WriteAnswer): Promise<EncodedMessage> {
+/** The response to a write, which the backend returns or passes to the responder. */
+function written(write: (responder: Responder) => WriteResponse): Promise<EncodedMessage> {
   return new Promise((respond, fail) => {
-    const answer = write({ respond, fail });
-    if (answer !== undefined) respond(answer);
+    const response = write({ respond, fail });
+    if (response !== undefined) respond(response);
   });
 }
 

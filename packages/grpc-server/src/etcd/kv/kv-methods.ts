@@ -3,7 +3,7 @@ import { rowFor, rowOf } from '@quorate/protocol/conventions';
 import { Gate, type Sharing } from '@quorate/scheduler';
 import type { EncodedMessage } from '../../message/framing.ts';
 import { accountOf } from '../../rpc/account-of.ts';
-import { answerOneRequest, streaming, unaryEncoded } from '../../rpc/define-method.ts';
+import { respondToOneRequest, streaming, unaryEncoded } from '../../rpc/define-method.ts';
 import type { AnyMethod } from '../../rpc/method.ts';
 import type { EtcdBackend } from '../backend.ts';
 import { etcdError } from '../etcd-errors.ts';
@@ -34,7 +34,7 @@ export function kvMethods(backend: EtcdBackend, options: EtcdServiceOptions, { t
     }),
     streaming(
       kv.RangeStream,
-      answerOneRequest((request, _raw, call) => {
+      respondToOneRequest((request, _raw, call) => {
         checkRange(request);
         return streamRange(backend.kv, request, options, collecting, call);
       }),

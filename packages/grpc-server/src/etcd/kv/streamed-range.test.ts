@@ -137,7 +137,7 @@ it('the gateway converts it to JSON chunk by chunk, and passes on a failure', as
     let text = '';
     for await (const part of await new JsonConversion(server.sharing).toJson(
       RangeResponse,
-      await call.streamedAnswer(),
+      await call.streamedResponse(),
       call,
     )) {
       text += Buffer.from(part).toString();

@@ -52,11 +52,11 @@ class KeepAliveStream implements StreamReceiver<LeaseKeepAliveRequest> {
     this.#all.renew(id, this.#call).then(
       (response) => {
         renewal.response = response;
-        this.#answer();
+        this.#respond();
       },
       (error) => {
         renewal.failure = { error };
-        this.#answer();
+        this.#respond();
       },
     );
     if (this.#newest) this.#newest.next = renewal;
@@ -78,12 +78,12 @@ class KeepAliveStream implements StreamReceiver<LeaseKeepAliveRequest> {
     return new Promise((resolve) => {
       const earlier = this.#onAnswered;
       this.#onAnswered = () => resolve(earlier?.());
-      this.#answer();
+      this.#respond();
     });
   }
 
   /** Sends the responses whose turn has come. */
-  #answer(): void {
+  #respond(): void {
     for (let renewal = this.#oldest; renewal; renewal = this.#oldest) {
       const { response, failure, next } = renewal;
       if (failure) this.#call.fail(failure.error);

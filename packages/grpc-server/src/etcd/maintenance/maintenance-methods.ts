@@ -1,5 +1,5 @@
 import { AlarmActionTable, DowngradeActionTable, services } from '@quorate/protocol';
-import { answerOneRequest, streaming, unary } from '../../rpc/define-method.ts';
+import { respondToOneRequest, streaming, unary } from '../../rpc/define-method.ts';
 import type { AnyMethod } from '../../rpc/method.ts';
 import type { EtcdBackend } from '../backend.ts';
 import { etcdError } from '../etcd-errors.ts';
@@ -24,7 +24,7 @@ export function maintenanceMethods({ member, maintenance }: EtcdBackend): AnyMet
     unary(service.HashKV, async (request, _raw, call) => fillHeader(member, await maintenance.hashKv(request, call))),
     streaming(
       service.Snapshot,
-      answerOneRequest(async (_request, _raw, call) => streamSnapshot(await maintenance.snapshot(call), call)),
+      respondToOneRequest(async (_request, _raw, call) => streamSnapshot(await maintenance.snapshot(call), call)),
     ),
     unary(service.MoveLeader, async (request, _raw, call) => {
       await maintenance.moveLeader(request.targetId, call);

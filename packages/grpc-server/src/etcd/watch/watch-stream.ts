@@ -26,7 +26,7 @@ const noWatcher = -1n;
  * Requests that are answered while the client does not read, as in etcd. Further ones wait in the stream's flow-control
  * window. Without a limit, such a client could create any number of watchers.
  */
-const unreadAnswersMax = 16;
+const unreadResponsesMax = 16;
 
 /** With fewer watchers, progress requests are answered at once, which takes microseconds. */
 const fewWatchers = 100;
@@ -79,7 +79,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   #nextId = 0n;
   #paused = false;
   /** Answers written since the stream was paused. */
-  #unreadAnswers = 0;
+  #unreadResponses = 0;
   /** Events that a failpoint holds back. */
   #held: Promise<void> | undefined;
 
@@ -113,17 +113,17 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   }
 
   message(request: WatchRequest): void | Promise<void> {
-    const done = this.#answer(request) ?? this.#order.untilRoom();
+    const done = this.#respond(request) ?? this.#order.untilRoom();
     if (done !== undefined) return done.then(() => this.#untilRead());
     return this.#untilRead();
   }
 
   /** Resolves when the client has read enough to send the next request; undefined if it may do so now. */
   #untilRead(): Promise<void> | undefined {
-    return this.#unreadAnswers < unreadAnswersMax ? undefined : this.#output.drained();
+    return this.#unreadResponses < unreadResponsesMax ? undefined : this.#output.drained();
   }
 
-  #answer({ requestUnion }: WatchRequest): void | Promise<void> {
+  #respond({ requestUnion }: WatchRequest): void | Promise<void> {
     switch (requestUnion?.case) {
       case 'createRequest':
         this.#create(requestUnion.value);
@@ -355,17 +355,19 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   #checkProgress(): Promise<void> | undefined {
     const turns = this.#options.sharing?.turns;
     const takesLong = turns && this.#watchers.size > fewWatchers;
-    return (takesLong ? turns.run(accountOf(this.#call), this.#checkInTurn()) : this.#answerProgress()) ?? undefined;
+    return (
+      (takesLong ? turns.run(accountOf(this.#call), this.#checkInTurn()) : this.#respondWithProgress()) ?? undefined
+    );
   }
 
   *#checkInTurn(): Slices<void> {
     const expectedMs = this.#watchers.size / checkedPerMs;
     if (expectedMs > 1) yield { expectedMs };
-    this.#answerProgress();
+    this.#respondWithProgress();
   }
 
   /** If some watcher has not caught up, etcd does not answer, so neither do we. */
-  #answerProgress(): void {
+  #respondWithProgress(): void {
     // The call may have ended while the request waited for its turn.
     if (this.#held || this.#call.ended) return;
     if (this.#watchers.size === 0) return;
@@ -374,7 +376,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   }
 
   #notifyProgress(): void {
-    if (this.#held || this.#unreadAnswers >= unreadAnswersMax) return;
+    if (this.#held || this.#unreadResponses >= unreadResponsesMax) return;
     const startedMs = performance.now();
     for (const [watchId, watcher] of this.#watchers) {
       if (!watcher.progressNotify) continue;
@@ -389,7 +391,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     const startedMs = performance.now();
     if (!this.#output.write(encodeWatchResponse(head))) {
       this.#pause();
-      this.#unreadAnswers++;
+      this.#unreadResponses++;
     }
     this.#measures.controls.observe((performance.now() - startedMs) / 1000);
   }
@@ -413,7 +415,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     this.#paused = true;
     void this.#output.drained().then(() => {
       this.#paused = false;
-      this.#unreadAnswers = 0;
+      this.#unreadResponses = 0;
       this.#resume();
     });
   }

@@ -30,8 +30,8 @@ import { FakeStore } from './fake-store.ts';
 import { FakeWatch } from './fake-watch.ts';
 
 /** Answers asynchronously, like a member that waits for its log. */
-function answerLater(responder: Responder, answer: () => Uint8Array): void {
-  Promise.resolve().then(answer).then(responder.respond.bind(responder), responder.fail.bind(responder));
+function respondLater(responder: Responder, response: () => Uint8Array): void {
+  Promise.resolve().then(response).then(responder.respond.bind(responder), responder.fail.bind(responder));
 }
 
 /** The only member of a cluster, in memory and without a log. Enough to answer every RPC as etcd would. */
@@ -67,11 +67,11 @@ export class FakeBackend implements EtcdBackend {
   readonly kv: KvBackend = {
     range: (request) => RangeResponse.encode(this.#fill(this.store.range(request))),
     put: (request, _raw, _call, responder) =>
-      answerLater(responder, () => PutResponse.encode(this.#fill(this.store.put(request)))),
+      respondLater(responder, () => PutResponse.encode(this.#fill(this.store.put(request)))),
     deleteRange: (request, _raw, _call, responder) =>
-      answerLater(responder, () => DeleteRangeResponse.encode(this.#fill(this.store.deleteRange(request)))),
+      respondLater(responder, () => DeleteRangeResponse.encode(this.#fill(this.store.deleteRange(request)))),
     txn: (request, _raw, _call, responder) =>
-      answerLater(responder, () => TxnResponse.encode(this.#fill(this.store.txn(request)))),
+      respondLater(responder, () => TxnResponse.encode(this.#fill(this.store.txn(request)))),
     compact: async ({ revision }) => {
       this.store.compact(revision);
       return CompactionResponse.encode(this.#fill(CompactionResponse.create()));

@@ -59,8 +59,8 @@ export interface LeaseRequestsOptions extends Pick<MemberOptions, 'clock' | 'rem
 /** Errors after which this member does not try again. After a timeout, the client may ask another member. */
 const finalErrors: ReadonlySet<MemberErrorCode> = new Set(['stopped', 'timeout-applied-index']);
 
-/** The answer to a question about a lease. */
-export interface LeaseAnswer {
+/** The response to a question about a lease. */
+export interface LeaseResponse {
   /** The store's revision at the lookup, or an earlier one: a client that watches from there misses nothing. */
   readonly revision: number;
   /** Undefined if the lease does not exist. */
@@ -167,31 +167,36 @@ export class LeaseRequests {
    * Gets the remaining time of a lease from the leader. The keys are incomplete once `isAbandoned` returns true. With
    * keys, it resolves only when this member knows the users and roles that the leader knew.
    */
-  async timeToLive(id: bigint, withKeys: boolean, isAbandoned = () => false, mayEncode = false): Promise<LeaseAnswer> {
+  async timeToLive(
+    id: bigint,
+    withKeys: boolean,
+    isAbandoned = () => false,
+    mayEncode = false,
+  ): Promise<LeaseResponse> {
     return this.#atLeader(
       () => this.#lookUp(id, withKeys, 'beforeLookupWhenLeaseTimeToLive', { isAbandoned, mayEncode }),
       (deadlineMs) => this.#askLeader(id, withKeys, deadlineMs),
     );
   }
 
-  async #askLeader(id: bigint, withKeys: boolean, deadlineMs: number): Promise<LeaseAnswer> {
+  async #askLeader(id: bigint, withKeys: boolean, deadlineMs: number): Promise<LeaseResponse> {
     const { clock, remote, lessor, leaderUrls, requestTimeoutMs } = this.#options;
     const { asker, authRevision, barrier } = this.#options;
     const ask = async () => {
       if (clock.monotonicMs() > deadlineMs) throw new MemberError('timeout');
-      // The answer of an etcd leader does not include a revision.
+      // The response of an etcd leader does not include a revision.
       const revision = this.#options.revision();
       const timeoutMs = withKeys ? requestTimeoutMs : this.#attemptMs;
       return { revision, lease: await remote.leaseTimeToLive(leaderUrls, id, withKeys, timeoutMs, asker()) };
     };
     const isLong = withKeys && (lessor.keyCount(id) ?? 0) > shortListKeysMax;
-    const answer = await (isLong ? this.#longLists : this.#questions).run(ask);
-    if (withKeys && authRevision() !== 0 && authRevision() !== answer.lease?.authRevision) await barrier();
-    return answer;
+    const response = await (isLong ? this.#longLists : this.#questions).run(ask);
+    if (withKeys && authRevision() !== 0 && authRevision() !== response.lease?.authRevision) await barrier();
+    return response;
   }
 
   /** Like `timeToLive`, but on this member, which must be the leader. Used for requests forwarded by other members. */
-  async timeToLiveHere(id: bigint, withKeys: boolean, asker?: Asker): Promise<LeaseAnswer> {
+  async timeToLiveHere(id: bigint, withKeys: boolean, asker?: Asker): Promise<LeaseResponse> {
     return this.#lookUp(id, withKeys, 'beforeLookupWhenForwardLeaseTimeToLive', { asker });
   }
 
@@ -200,7 +205,7 @@ export class LeaseRequests {
     withKeys: boolean,
     point: FailpointName,
     { isAbandoned, mayEncode, asker }: { isAbandoned?: () => boolean; mayEncode?: boolean; asker?: Asker | undefined },
-  ): Promise<LeaseAnswer> {
+  ): Promise<LeaseResponse> {
     const { lessor, barrier, failpoints } = this.#options;
     await barrier(asker);
     await failpoints?.hit(point);

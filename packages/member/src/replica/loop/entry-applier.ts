@@ -32,7 +32,7 @@ const catchUpFactor = 2;
  * Whether an error counts as a result: it is the same on every member, so the member continues. Damage to this member's
  * own files is not, because the other members apply the entry.
  */
-function isAnswer(error: unknown): error is Error {
+function isResponse(error: unknown): error is Error {
   return error instanceof RequestError && !(error instanceof StoreError && error.code === 'corrupt');
 }
 
@@ -147,7 +147,7 @@ export class EntryApplier {
     if (logged.kind === 'v2' || logged.kind === 'clusterMemberAttrSet') {
       const hadRun = state.membership.list().some(hasRun);
       if (logged.kind === 'v2') applyV2Request(logged.request, state, onClusterVersion);
-      else this.#answer(own, logged, entry);
+      else this.#respond(own, logged, entry);
       if (!hadRun && state.membership.list().some(hasRun)) this.#options.onFirstRun?.(entry.data);
     } else if (logged.kind === 'unsupported') {
       // Skipping it would make this member's state differ from that of the others.
@@ -156,7 +156,7 @@ export class EntryApplier {
           'same data directory',
       );
     } else if (logged.kind !== 'nothing') {
-      return this.#answer(own, logged, entry);
+      return this.#respond(own, logged, entry);
     }
     return true;
   }
@@ -165,7 +165,7 @@ export class EntryApplier {
    * Executes a request and answers the pending write, if the request came from this member. Returns false if the
    * request is not complete.
    */
-  #answer(own: Write | undefined, logged: LoggedRequest, entry: Entry): boolean {
+  #respond(own: Write | undefined, logged: LoggedRequest, entry: Entry): boolean {
     const { writes, applier, measures, slowApplies, clock, onApplied } = this.#options;
     const startedMs = this.#unfinished?.startedMs ?? clock.monotonicMs();
     let result: AppliedResults[RequestKind] | undefined;
@@ -177,7 +177,7 @@ export class EntryApplier {
         return false;
       }
     } catch (thrown) {
-      if (!isAnswer(thrown)) throw thrown;
+      if (!isResponse(thrown)) throw thrown;
       error = thrown;
     }
     this.#unfinished = undefined;

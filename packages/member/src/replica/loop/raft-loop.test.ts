@@ -57,7 +57,7 @@ function appendWork(entries: Entry[], response: RaftMessage): Ready {
   };
 }
 
-const answer = (index: number) => RaftMessage.create({ type: MessageType.MsgAppResp, from: 1n, to: 2n, index });
+const respond = (index: number) => RaftMessage.create({ type: MessageType.MsgAppResp, from: 1n, to: 2n, index });
 
 const confState = { voters: [1n], votersOutgoing: [], learners: [], learnersNext: [], autoLeave: false };
 const snapshot = { data: new Uint8Array(0), metadata: { index: 9, term: 1, confState } };
@@ -101,7 +101,7 @@ function setUp(readies: Ready[], leaderId = 2n, failpoints?: Failpoints, process
 describe('the raft loop', () => {
   it('sends no response before earlier appends are durable, even if the response needs no write', async () => {
     const entry = Entry.create({ term: 1, index: 1, data: Uint8Array.of(1) });
-    const { sent, storage, turn, finishWrite } = setUp([appendWork([entry], answer(1)), appendWork([], answer(2))]);
+    const { sent, storage, turn, finishWrite } = setUp([appendWork([entry], respond(1)), appendWork([], respond(2))]);
     await turn();
     expect(sent).toEqual([]);
     expect(storage.lastIndex()).toBe(0);
@@ -112,7 +112,7 @@ describe('the raft loop', () => {
 
   it('refuses entries while too many wait for the log, and takes them again once those are written', async () => {
     const entries = [Entry.create({ term: 1, index: 1, data: new Uint8Array(100_000) })];
-    const { taken, loop, finishWrite } = setUp([appendWork(entries, answer(1))], 2n, undefined, 1_000_000);
+    const { taken, loop, finishWrite } = setUp([appendWork(entries, respond(1))], 2n, undefined, 1_000_000);
     const append = RaftMessage.create({ type: MessageType.MsgApp, entries });
     const heartbeat = RaftMessage.create({ type: MessageType.MsgHeartbeat });
     loop.turn();
@@ -124,7 +124,7 @@ describe('the raft loop', () => {
   });
 
   it('sends an answer that needs no write at once when no append is under way', async () => {
-    const { sent, turn } = setUp([appendWork([], answer(7))]);
+    const { sent, turn } = setUp([appendWork([], respond(7))]);
     await turn();
     expect(sent.map(({ index }) => index)).toEqual([7]);
   });
@@ -136,7 +136,7 @@ describe('the raft loop', () => {
       skips: () => false,
       passes() {},
     };
-    const { turn } = setUp([{ ...appendWork([], answer(1)), messages: [] }], 1n, failpoints);
+    const { turn } = setUp([{ ...appendWork([], respond(1)), messages: [] }], 1n, failpoints);
     await turn();
     expect(reached).toEqual(['raftBeforeLeaderSend', 'raftBeforeSave', 'raftAfterSave', 'raftBeforeAdvance']);
   });
@@ -150,7 +150,7 @@ describe('the raft loop', () => {
         skips: () => false,
         passes() {},
       };
-      const heartbeat = (index: number) => ({ ...appendWork([], answer(index)), messages: [answer(index)] });
+      const heartbeat = (index: number) => ({ ...appendWork([], respond(index)), messages: [respond(index)] });
       const readies = [heartbeat(1)];
       const { clock, sent, steps, turn } = setUp(readies, 1n, failpoints);
       await turn();
@@ -166,7 +166,7 @@ describe('the raft loop', () => {
   );
 
   it('puts a snapshot in place once its record and the commit index that reaches it are in the log', async () => {
-    const work = appendWork([], answer(9));
+    const work = appendWork([], respond(9));
     const [message] = work.messages;
     if (message) Object.assign(message, { snapshot, term: 1, commit: 9 });
     const { sent, steps, storage, turn, finishWrite } = setUp([work]);
@@ -180,7 +180,7 @@ describe('the raft loop', () => {
 
   it('installs a snapshot step by step, after earlier appends and before later ones', async () => {
     const [before, work, after] = [1, 10, 11].map((index) =>
-      appendWork([Entry.create({ term: 1, index })], answer(index)),
+      appendWork([Entry.create({ term: 1, index })], respond(index)),
     );
     Object.assign(work?.messages[0] ?? {}, { snapshot, term: 1, commit: 10 });
     const { clock, log, sent, loop, delegate } = setUp([before, work, after] as Ready[]);
@@ -206,7 +206,7 @@ describe('the raft loop', () => {
   });
 
   it('installs no snapshot while entries before it wait to be applied', async () => {
-    const work = appendWork([], answer(9));
+    const work = appendWork([], respond(9));
     Object.assign(work.messages[0] ?? {}, { snapshot, term: 1, commit: 9 });
     work.messages.unshift(RaftMessage.create({ to: localApplyThread, entries: [Entry.create({ term: 1, index: 1 })] }));
     const { clock, log, steps, delegate, turn } = setUp([work]);
@@ -220,14 +220,14 @@ describe('the raft loop', () => {
   });
 
   it('stops rather than send an acknowledgement that has not waited for its append', () => {
-    const work = appendWork([Entry.create({ term: 1, index: 1 })], answer(1));
-    const { sent, loop } = setUp([{ ...work, messages: [...work.messages, { ...answer(1), term: 1 }] }]);
+    const work = appendWork([Entry.create({ term: 1, index: 1 })], respond(1));
+    const { sent, loop } = setUp([{ ...work, messages: [...work.messages, { ...respond(1), term: 1 }] }]);
     expect(() => loop.turn()).toThrow('entries are durable before they are acknowledged');
     expect([sent, loop.isStopped]).toEqual([[], true]);
   });
 
   it('writes the commit index that makes a snapshot count before the entries that came with it', async () => {
-    const work = appendWork([Entry.create({ term: 1, index: 10 })], answer(10));
+    const work = appendWork([Entry.create({ term: 1, index: 10 })], respond(10));
     Object.assign(work.messages[0] ?? {}, { snapshot, term: 1, commit: 10 });
     const { log, turn, finishWrite } = setUp([work]);
     await turn();

@@ -104,7 +104,7 @@ export class Agreement {
   }
 
   /** Hashes a range for another member. Rejects if this one lags behind, or is compacted further. */
-  async answer(question: RangeQuestion): Promise<MemberHash> {
+  async respond(question: RangeQuestion): Promise<MemberHash> {
     const state = this.#state;
     for (let waitedMs = 0; state.storeIndex < question.index; waitedMs += catchUpPollMs) {
       if (waitedMs >= catchUpMsMax) throw new Error(`it has applied ${state.storeIndex} of ${question.index} entries`);

@@ -23,7 +23,7 @@ function batch(): Batch {
 
 /** Requests a read index from raft, which confirms the leader and returns its commit index. */
 export interface ReadIndexSource {
-  /** Returns a context that is unique in the cluster, so that a late answer to another request never matches. */
+  /** Returns a context that is unique in the cluster, so that a late response to another request never matches. */
   nextContext(): bigint;
   requestReadIndex(context: bigint): void;
   /** Schedules `flush` for the end of the turn, when all of its reads have been gathered. */
@@ -102,12 +102,12 @@ export class LinearizableReads {
     this.#ask();
   }
 
-  /** Whether an answer with this context is expected. */
+  /** Whether a response with this context is expected. */
   awaits(context: bigint): boolean {
     return this.#asked?.contexts.has(context) ?? false;
   }
 
-  /** Handles raft's answer to a read index request. Unexpected answers are ignored. */
+  /** Handles raft's response to a read index request. Unexpected answers are ignored. */
   confirm(context: bigint, index: number): void {
     if (!this.#asked?.contexts.has(context)) {
       this.#options.measures.slowReadIndexes++;

@@ -122,11 +122,11 @@ export class LogCatchUp {
     // The database may have overtaken responses, so those that come at first do not mean that it was refused.
     const drainedMs = clock.monotonicMs() + electionMs;
     await this.#until(request, () => isOver() || clock.monotonicMs() >= drainedMs);
-    for (let probes = 0, answers = 0; probes < probesMax && this.#matchIndex(request) !== undefined; probes++) {
+    for (let probes = 0, responses = 0; probes < probesMax && this.#matchIndex(request) !== undefined; probes++) {
       await this.#commitIndex(request);
       // Nor does a single one: a member sends those that it has held back just before it installs.
-      answers = this.#acknowledged.has(request.to) ? answers + 1 : 0;
-      if (answers >= (isOver() ? 1 : 2) || transport.activeSinceMs(request.to) === undefined) break;
+      responses = this.#acknowledged.has(request.to) ? responses + 1 : 0;
+      if (responses >= (isOver() ? 1 : 2) || transport.activeSinceMs(request.to) === undefined) break;
     }
     return this.#matchIndex(request);
   }

@@ -24,7 +24,7 @@ export function randomOfStart(
  * Generates ids that are unique among a cluster's requests: the low 16 bits of the member's id, as in etcd, followed by
  * a counter that starts at a random value. etcd starts its counter from the member's start time. But machines without a
  * battery-backed clock all boot with the same time, and members can share those 16 bits. Two equal requests with the
- * same id would both get the answer to the first, so two clients could believe that they hold the same lock.
+ * same id would both get the response to the first, so two clients could believe that they hold the same lock.
  *
  * Inside the member, a request is identified by its number (1, 2, 3 …), and ids are handled as two 32-bit halves: a
  * bigint for each request would cost more than the rest of its bookkeeping.

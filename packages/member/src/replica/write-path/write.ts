@@ -13,7 +13,7 @@ export interface WriteListener<Result> {
   failed(error: unknown): void;
 }
 
-/** A request of this member on its way through the log, from its acceptance to its answer. */
+/** A request of this member on its way through the log, from its acceptance to its response. */
 export interface Write {
   /** See `RequestIds`. */
   readonly number: number;

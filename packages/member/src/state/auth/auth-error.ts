@@ -1,7 +1,7 @@
 import { RequestError, type ServerErrorCode } from '@quorate/protocol';
 
 /** Reasons for rejecting a request by or about a user, and what the client is told. */
-const answers = {
+const responses = {
   'root-user-missing': 'root-user-missing',
   'root-role-missing': 'root-role-missing',
   'user-exists': 'user-already-exists',
@@ -26,13 +26,13 @@ const answers = {
   'too-many-logins': 'too-many-requests',
 } as const satisfies Record<string, ServerErrorCode>;
 
-export type AuthErrorCode = keyof typeof answers;
+export type AuthErrorCode = keyof typeof responses;
 
 /** A request was rejected and changed nothing. */
 export class AuthError extends RequestError<AuthErrorCode> {
   override readonly name = 'AuthError';
 
   constructor(code: AuthErrorCode) {
-    super(code, answers[code]);
+    super(code, responses[code]);
   }
 }

@@ -227,7 +227,7 @@ export class Comparison {
     const { timeoutMs = hashMsMin, hashesEtcd } = options;
     if (peers === undefined || hashesEtcd) return { own, ask };
     const { store } = this.#member.state;
-    const keys = new EtcdComparison({ peers, store, clock, revision, timeoutMs, answerMsMax: hashMsMin });
+    const keys = new EtcdComparison({ peers, store, clock, revision, timeoutMs, responseMsMax: hashMsMin });
     const digestOf = (peer: ClusterMember, retries: number): Promise<number | undefined> =>
       keys.digestOf(peer).catch((error: Error) => {
         const lags = retries > 0 && error.message.includes('future revision');

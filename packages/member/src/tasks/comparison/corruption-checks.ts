@@ -152,7 +152,7 @@ export class CorruptionChecks {
     const arbitration = new Arbitration(this.#member, this.#comparison, {
       clock: this.#options.clock,
       isReachable: (id) => states.isReachable(id),
-      hashesRanges: (id) => ranges.canAnswer(id),
+      hashesRanges: (id) => ranges.canRespond(id),
       includesEtcd: () => includesEtcd?.() ?? false,
       timeoutMs: () => this.#backgroundMsMax,
     });
@@ -296,7 +296,7 @@ export class CorruptionChecks {
 
   #needsHashKv(): boolean {
     const { id, state } = this.#member;
-    return state.membership.voters().some((voter) => voter.id !== id && !this.#options.ranges.canAnswer(voter.id));
+    return state.membership.voters().some((voter) => voter.id !== id && !this.#options.ranges.canRespond(voter.id));
   }
 
   /**

@@ -19,7 +19,7 @@ interface EtcdComparisonOptions {
   readonly clock: Clock;
   readonly revision: number;
   /** In milliseconds: for a member to say what it runs, and for everything. */
-  readonly answerMsMax: number;
+  readonly responseMsMax: number;
   readonly timeoutMs: number;
 }
 
@@ -35,8 +35,8 @@ export class EtcdComparison {
   }
 
   runsEtcd({ id, peerUrls }: ClusterMember): Promise<boolean> {
-    const { peers, answerMsMax, timeoutMs } = this.#options;
-    const asking = this.#runsEtcd.get(id) ?? peers.runsEtcd(peerUrls, Math.min(answerMsMax, timeoutMs));
+    const { peers, responseMsMax, timeoutMs } = this.#options;
+    const asking = this.#runsEtcd.get(id) ?? peers.runsEtcd(peerUrls, Math.min(responseMsMax, timeoutMs));
     this.#runsEtcd.set(id, asking);
     return asking;
   }

@@ -25,8 +25,8 @@ function compare(cluster: RepairingCluster, { member }: TestMember): CorruptionC
     responds: async ([url]) => cluster.running.some(({ id }) => memberOf(id).peerUrls[0] === url),
     states: { logger: silentLogger, isReachable: (id) => !!running(id), viewOf, catchUp: async () => {} },
     ranges: {
-      canAnswer: (id) => running(id) !== undefined,
-      hashOf: async (urls, question) => at(urls).agreement.answer(question),
+      canRespond: (id) => running(id) !== undefined,
+      hashOf: async (urls, question) => at(urls).agreement.respond(question),
     },
   });
   checks.start();
@@ -90,7 +90,7 @@ it('a member that has failed gives no hash that lacks its last writes', async ()
   await cluster.clock.advance(500);
   const range = await cluster.finish(other.state.store.hashRange({ from: 0, to: revision, floor: 0 }));
   const question = { ...range, index: other.state.storeIndex, revision };
-  await expect(cluster.finish(failed.agreement.answer(question))).rejects.toThrow('its member has failed');
+  await expect(cluster.finish(failed.agreement.respond(question))).rejects.toThrow('its member has failed');
   await expect(cluster.finish(failed.hashForPeer(revision))).rejects.toThrow('its member has failed');
   await expect(cluster.finish(failed.state.copy())).rejects.toThrow('etcdserver: server stopped');
 });
@@ -294,7 +294,7 @@ it.each([1, 2])('a start has no database read because %i of the others are down'
 it('a start has the databases read if a running member gives no sum', async () => {
   const cluster = await started();
   const [late, other] = cluster.members as Three;
-  vi.spyOn(other.member.agreement, 'answer').mockRejectedValue(new Error('404 page not found'));
+  vi.spyOn(other.member.agreement, 'respond').mockRejectedValue(new Error('404 page not found'));
   const hashKv = vi.spyOn(other.member, 'hashForPeer');
   await late.stop();
   await late.start();

@@ -24,7 +24,7 @@ const recentRevisions = 10_000;
 
 export interface RangeCheckOptions {
   /** Whether a member is reachable, and has announced that it hashes ranges. No other member is asked. */
-  readonly canAnswer: (memberId: bigint) => boolean;
+  readonly canRespond: (memberId: bigint) => boolean;
   readonly hashOf: (urls: readonly string[], question: RangeQuestion, timeoutMs?: number) => Promise<MemberHash>;
 }
 
@@ -90,7 +90,7 @@ export class RangeCheck {
     agreement.revision = others.length === 0 ? state.store.revision : this.#agreed.upTo;
     await this.#disputes.publish();
     if (others.length === 0) return databaseNotes.confirm(copy);
-    if (!others.some((other) => this.#options.canAnswer(other.id))) return;
+    if (!others.some((other) => this.#options.canRespond(other.id))) return;
     const { doubted } = agreement;
     agreement.doubted = undefined;
     for (const range of this.#disputes.ranges) await this.#compare(range, newBytesMax);
@@ -115,14 +115,14 @@ export class RangeCheck {
   /** Compares the beginning of a range. Resolves with the revision after which to continue. */
   async #compare(wanted: Range, costBytesMax: number, floorMin = 0): Promise<number> {
     const { id, state, agreement } = this.#member;
-    const { canAnswer, hashOf } = this.#options;
+    const { canRespond, hashOf } = this.#options;
     const { store, storeIndex: index } = state;
     const { revision } = store;
     const floor = Math.max(floorMin, store.compactRevision);
     const to = Math.min(wanted.to, revision);
     const range = await store.hashRange({ from: Math.min(wanted.from, to), to, floor }, costBytesMax);
     const ask = async (peer: ClusterMember) => {
-      if (!canAnswer(peer.id)) throw new Error('it is not reachable, or runs etcd');
+      if (!canRespond(peer.id)) throw new Error('it is not reachable, or runs etcd');
       return hashOf(peer.peerUrls, { ...range, index, revision });
     };
     if (store.backend !== this.backend) throw new Error('the database was replaced during the comparison');

@@ -86,11 +86,11 @@ async function untilDone(path: string, body: object): Promise<void> {
 }
 
 /** Calls the first member through the JSON gateway. */
-// biome-ignore lint/suspicious/noExplicitAny: the answers are read by hand
+// biome-ignore lint/suspicious/noExplicitAny: the responses are read by hand
 async function ask(path: string, body: object): Promise<any> {
-  const answer = await fetch(`${cluster.endpoints[0]}/v3/${path}`, { method: 'POST', body: JSON.stringify(body) });
-  if (!answer.ok) throw new Error(`${path}: ${await answer.text()}`);
-  return answer.json();
+  const response = await fetch(`${cluster.endpoints[0]}/v3/${path}`, { method: 'POST', body: JSON.stringify(body) });
+  if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
+  return response.json();
 }
 
 function text(value: string): string {

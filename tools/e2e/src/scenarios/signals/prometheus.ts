@@ -72,8 +72,8 @@ export class Prometheus {
   }
 
   async #get<Data>(path: string): Promise<Data> {
-    const answer = (await (await fetch(`http://${address}/api/v1/${path}`)).json()) as { data: Data; error?: string };
-    if (answer.error) throw new Error(answer.error);
-    return answer.data;
+    const response = (await (await fetch(`http://${address}/api/v1/${path}`)).json()) as { data: Data; error?: string };
+    if (response.error) throw new Error(response.error);
+    return response.data;
   }
 }

@@ -142,8 +142,8 @@ export class Signals {
       assert.equal(status, isUnseen && statusOf(member) !== 1 ? 2 : statusOf(member), stdout + stderr);
       return status === 0;
     };
-    const answers = await Promise.all(asked.map(isYes));
-    for (const [at, member] of asked.filter((_, at) => answers[at]).entries()) {
+    const responses = await Promise.all(asked.map(isYes));
+    for (const [at, member] of asked.filter((_, at) => responses[at]).entries()) {
       if (at > 0) await poll(`yes for ${member.name}`, () => isYes(member));
       await this.#world.drills.drill(member, this.members);
     }

@@ -55,8 +55,9 @@ export class NameServer {
       0,
     ];
     // The owner is a pointer to the question, and the time to live is zero.
-    const answer = record && data ? [0xc0, headerBytes, 0, record.type, 0, 1, 0, 0, 0, 0, 0, data.length, ...data] : [];
-    return Buffer.from([...header, ...query.subarray(headerBytes, at + 4), ...answer]);
+    const response =
+      record && data ? [0xc0, headerBytes, 0, record.type, 0, 1, 0, 0, 0, 0, 0, data.length, ...data] : [];
+    return Buffer.from([...header, ...query.subarray(headerBytes, at + 4), ...response]);
   }
 
   #record(name: string): { type: number; data: number[] } | undefined {

@@ -56,9 +56,9 @@ export class HttpProxy {
       response.writeHead(status).end(status === 404 ? '404 page not found\n' : '');
       return;
     }
-    const onward = request(`${target}${asked.url}`, { method: asked.method, headers: asked.headers }, (answer) => {
-      response.writeHead(answer.statusCode ?? 502, answer.headers).flushHeaders();
-      pipeline(answer, response, () => {});
+    const onward = request(`${target}${asked.url}`, { method: asked.method, headers: asked.headers }, (reply) => {
+      response.writeHead(reply.statusCode ?? 502, reply.headers).flushHeaders();
+      pipeline(reply, response, () => {});
     });
     onward.on('error', () => (response.headersSent ? response.destroy() : response.writeHead(502).end()));
     asked.pipe(onward);

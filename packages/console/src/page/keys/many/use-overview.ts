@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks';
 import type { KeyRange } from '../../../paging/read-in-pages.ts';
 import type { Bytes } from '../../gateway/bytes.ts';
 import { range } from '../../gateway/key-value.ts';
-import { type RequestState, useAnswer } from '../../shell/use-answer.ts';
+import { type RequestState, useResponse } from '../../shell/use-response.ts';
 
 /** Number of keys whose names are shown. */
 const shownMax = 100;
@@ -20,14 +20,14 @@ export interface Overview {
 export function useOverview(ranges: readonly KeyRange[], at: number): RequestState<Overview> {
   // A login repeats requests, but a dialog has made its plan for the keys of the first response.
   const first = useRef<Overview>(undefined);
-  return useAnswer(async (signal) => {
+  return useResponse(async (signal) => {
     if (first.current !== undefined) return first.current;
     let overview: Overview = { count: 0, keys: [], revision: at };
     for (const { key, end } of ranges) {
       const limit = Math.max(1, shownMax - overview.keys.length);
-      const answer = await range(key, { end, limit, keysOnly: true, revision: overview.revision }, { signal });
-      const keys = [...overview.keys, ...answer.keyValues.map((each) => each.key)].slice(0, shownMax);
-      overview = { count: overview.count + answer.count, keys, revision: overview.revision || answer.revision };
+      const response = await range(key, { end, limit, keysOnly: true, revision: overview.revision }, { signal });
+      const keys = [...overview.keys, ...response.keyValues.map((each) => each.key)].slice(0, shownMax);
+      overview = { count: overview.count + response.count, keys, revision: overview.revision || response.revision };
     }
     first.current ??= overview;
     return first.current;

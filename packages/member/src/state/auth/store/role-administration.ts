@@ -15,7 +15,7 @@ export interface RoleAdministrationOptions {
   readonly changed: () => void;
 }
 
-const answer = { header: undefined };
+const response = { header: undefined };
 
 /** The role `root` allows everything, whatever its record says. */
 const everything = Permission.create({ permType: PermissionType.Readwrite, rangeEnd: Uint8Array.of(0) });
@@ -43,7 +43,7 @@ export class RoleAdministration {
     if (this.#options.records.role(name)) throw new AuthError('role-exists');
     this.#save(name, AuthRole.create({ name: Buffer.from(name) }));
     this.#options.logger.info('created a role', { 'role-name': name });
-    return answer;
+    return response;
   }
 
   /** Deletes a role and removes it from its users. */
@@ -58,7 +58,7 @@ export class RoleAdministration {
     }
     changed();
     logger.info('deleted a role', { 'role-name': name });
-    return answer;
+    return response;
   }
 
   grantPermission({ name, perm }: AuthRequests['authRoleGrantPermission']): AuthResults['authRoleGrantPermission'] {
@@ -72,7 +72,7 @@ export class RoleAdministration {
       key: Buffer.from(perm.key).toString(),
       'range-end': Buffer.from(perm.rangeEnd).toString(),
     });
-    return answer;
+    return response;
   }
 
   revokePermission({
@@ -89,7 +89,7 @@ export class RoleAdministration {
       key: Buffer.from(key).toString(),
       'range-end': Buffer.from(rangeEnd).toString(),
     });
-    return answer;
+    return response;
   }
 
   #save(name: string, role: AuthRole): void {

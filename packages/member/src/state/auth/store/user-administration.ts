@@ -16,7 +16,7 @@ export interface UserAdministrationOptions {
   readonly changed: () => void;
 }
 
-const answer = { header: undefined };
+const response = { header: undefined };
 
 /** Administrators' requests about users. Every method throws an AuthError before it changes anything. */
 export class UserAdministration {
@@ -43,7 +43,7 @@ export class UserAdministration {
     const password = options.noPassword ? Buffer.alloc(0) : this.#hashOf(request);
     this.#save(name, AuthUser.create({ name: Buffer.from(name), password, options }));
     this.#options.logger.info('added a user', { 'user-name': name });
-    return answer;
+    return response;
   }
 
   delete({ name }: AuthRequests['authUserDelete']): AuthResults['authUserDelete'] {
@@ -54,7 +54,7 @@ export class UserAdministration {
     changed();
     simpleTokens?.revokeUser(name);
     logger.info('deleted a user', { 'user-name': name, 'user-roles': roles });
-    return answer;
+    return response;
   }
 
   changePassword(request: AuthRequests['authUserChangePassword']): AuthResults['authUserChangePassword'] {
@@ -64,7 +64,7 @@ export class UserAdministration {
     this.#save(name, { ...user, password });
     this.#options.simpleTokens?.revokeUser(name);
     this.#options.logger.info('changed a password of a user', { 'user-name': name, 'user-roles': user.roles });
-    return answer;
+    return response;
   }
 
   grantRole({ user: name, role }: AuthRequests['authUserGrantRole']): AuthResults['authUserGrantRole'] {
@@ -73,12 +73,12 @@ export class UserAdministration {
     if (role !== root && !records.role(role)) throw new AuthError('role-not-found');
     if (user.roles.includes(role)) {
       logger.warn('ignored grant role request to a user', { 'user-name': name, 'duplicate-role-name': role });
-      return answer;
+      return response;
     }
     const roles = inByteOrder([...user.roles, role]);
     this.#save(name, { ...user, roles });
     logger.info('granted a role to a user', { 'user-name': name, 'user-roles': roles, 'added-role-name': role });
-    return answer;
+    return response;
   }
 
   revokeRole({ name, role }: AuthRequests['authUserRevokeRole']): AuthResults['authUserRevokeRole'] {
@@ -94,7 +94,7 @@ export class UserAdministration {
       'new-user-roles': roles,
       'revoked-role-name': role,
     });
-    return answer;
+    return response;
   }
 
   #save(name: string, user: AuthUser): void {

@@ -7,16 +7,16 @@ import {
   PermissionTypeTable,
   prefixEnd,
 } from '@quorate/protocol';
-import { field, headerFields, messageAnswer } from '../../printing/message-answer.ts';
-import type { Answer } from '../../printing/print.ts';
+import { field, headerFields, messagePrintout } from '../../printing/message-printout.ts';
+import type { Printout } from '../../printing/print.ts';
 import { Name, type OutputPart, type TextWriter } from '../../printing/text-writer.ts';
 
 /** A role with its permissions. */
-export function roleAnswer(role: string, response: AuthRoleGetResponse): Answer {
+export function rolePrintout(role: string, response: AuthRoleGetResponse): Printout {
   const { header, perm } = response;
   const those = (type: PermissionType) =>
     perm.filter(({ permType }) => permType === type || permType === PermissionType.Readwrite);
-  return messageAnswer(AuthRoleGetResponse, response, {
+  return messagePrintout(AuthRoleGetResponse, response, {
     simple: (out) => {
       out.line('Role ', new Name(role));
       out.line('KV Read:');

@@ -1,16 +1,16 @@
 import { goQuote } from '@quorate/go-text';
 import { LeaseTimeToLiveResponse } from '@quorate/protocol';
 import { grownList } from '../../format/go-json.ts';
-import { field, headerFields, leaseField, messageAnswer } from '../../printing/message-answer.ts';
-import type { Answer } from '../../printing/print.ts';
+import { field, headerFields, leaseField, messagePrintout } from '../../printing/message-printout.ts';
+import type { Printout } from '../../printing/print.ts';
 import { Name } from '../../printing/text-writer.ts';
 import { hexLease } from '../../text/hex-bytes.ts';
 import { headerBytes, headerJson } from './header-json.ts';
 
 /** @param withKeys whether the lease's keys were requested */
-export function timeToLiveAnswer(response: LeaseTimeToLiveResponse, withKeys: boolean): Answer {
+export function timeToLivePrintout(response: LeaseTimeToLiveResponse, withKeys: boolean): Printout {
   const { header, id, ttl, grantedTtl, keys } = response;
-  return messageAnswer(LeaseTimeToLiveResponse, response, {
+  return messagePrintout(LeaseTimeToLiveResponse, response, {
     simple: (out) => {
       if (grantedTtl === 0 && ttl === -1) {
         out.line(`lease ${hexLease(id)} already expired`);

@@ -1,11 +1,17 @@
 import { DeleteRangeResponse, PutResponse, RangeResponse } from '@quorate/protocol';
-import { field, headerFields, keyValueFields, keyValueLines, messageAnswer } from '../../printing/message-answer.ts';
-import type { Answer } from '../../printing/print.ts';
+import {
+  field,
+  headerFields,
+  keyValueFields,
+  keyValueLines,
+  messagePrintout,
+} from '../../printing/message-printout.ts';
+import type { Printout } from '../../printing/print.ts';
 
 /** The result of a put, with the previous pair if it was requested. */
-export function putAnswer(response: PutResponse): Answer {
+export function putPrintout(response: PutResponse): Printout {
   const { header, prevKv } = response;
-  return messageAnswer(PutResponse, response, {
+  return messagePrintout(PutResponse, response, {
     simple: (out) => {
       out.line('OK');
       if (prevKv) keyValueLines(out, prevKv);
@@ -18,9 +24,9 @@ export function putAnswer(response: PutResponse): Answer {
 }
 
 /** @param valueOnly print only the values in the simple format */
-export function rangeAnswer(response: RangeResponse, valueOnly = false): Answer {
+export function rangePrintout(response: RangeResponse, valueOnly = false): Printout {
   const { header, kvs, more, count } = response;
-  return messageAnswer(RangeResponse, response, {
+  return messagePrintout(RangeResponse, response, {
     simple: (out) => {
       for (const pair of kvs) {
         if (!valueOnly) out.keyLine(pair.key);
@@ -36,9 +42,9 @@ export function rangeAnswer(response: RangeResponse, valueOnly = false): Answer 
   });
 }
 
-export function deleteAnswer(response: DeleteRangeResponse): Answer {
+export function deletePrintout(response: DeleteRangeResponse): Printout {
   const { header, deleted, prevKvs } = response;
-  return messageAnswer(DeleteRangeResponse, response, {
+  return messagePrintout(DeleteRangeResponse, response, {
     simple: (out) => {
       out.line(String(deleted));
       for (const pair of prevKvs) keyValueLines(out, pair);

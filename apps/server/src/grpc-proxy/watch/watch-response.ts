@@ -5,8 +5,8 @@ const eventsTag = fieldTag(WatchResponse, 'events');
 const pairTag = fieldTag(Event, 'kv');
 const revisionTag = fieldTag(KeyValue, 'modRevision');
 
-/** A member's answer to a watch, with its events still encoded. */
-export interface WatchAnswer {
+/** A member's response to a watch, with its events still encoded. */
+export interface WatchReply {
   /** Everything except the events. */
   readonly head: WatchResponse;
   readonly events: readonly Uint8Array[];
@@ -14,8 +14,8 @@ export interface WatchAnswer {
   readonly revisions: readonly number[];
 }
 
-/** Splits an answer without decoding its events, because clients get their bytes unchanged. */
-export function readWatchAnswer(bytes: Uint8Array): WatchAnswer {
+/** Splits a response without decoding its events, because clients get their bytes unchanged. */
+export function readWatchResponse(bytes: Uint8Array): WatchReply {
   const events: Uint8Array[] = [];
   const others: Uint8Array[] = [];
   for (let position = 0; position < bytes.length; ) {

@@ -5,5 +5,5 @@ export interface GrpcError {
   readonly text: string;
 }
 
-/** A server's answer to a request: a message or a gRPC error. */
+/** A server's response to a request: a message or a gRPC error. */
 export type Answer = { readonly kind: 'message'; readonly message: object } | GrpcError;

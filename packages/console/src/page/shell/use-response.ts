@@ -14,7 +14,7 @@ export interface RequestState<Value> {
  * Sends a request when a component appears, and again whenever one of `dependencies` changes or the user logs
  * in. An outdated request is cancelled and its response ignored.
  */
-export function useAnswer<Value>(
+export function useResponse<Value>(
   ask: (signal: AbortSignal) => Promise<Value>,
   dependencies: readonly unknown[],
 ): RequestState<Value> {

@@ -5,20 +5,20 @@ import { StoreError } from '../store-error.ts';
 import { rangeEndOf } from '../tree-index/key-text.ts';
 
 /** The largest answer that gRPC clients can receive, in bytes. */
-const answerBytesMax = 2 ** 31 - 1;
+const responseBytesMax = 2 ** 31 - 1;
 
 /** Keys that a txn may read while all other writes wait, which takes about half a second. Kubernetes reads one key. */
 export const keysReadMax: number = limits.keysRead.max;
 
-export type AnswerRoom = Pick<Sharing, 'shareOfAnswer'>;
+export type ResponseRoom = Pick<Sharing, 'shareOfResponse'>;
 
 /**
- * Refuses an answer that no client could receive, before it fills the memory.
+ * Refuses a response that no client could receive, before it fills the memory.
  *
  * @throws StoreError `answer-too-large`
  */
 export function requireSendable(bytes: number): void {
-  if (bytes > answerBytesMax) throw new StoreError('answer-too-large');
+  if (bytes > responseBytesMax) throw new StoreError('answer-too-large');
 }
 
 /**
@@ -31,14 +31,14 @@ export function hold(held: HeldBytes, bytes: number): void {
 }
 
 /**
- * Checks the deleted keys that a deletion asks for, and returns its cost as {@link costOfAnswer} does.
+ * Checks the deleted keys that a deletion asks for, and returns its cost as {@link costOfResponse} does.
  *
  * @throws StoreError `answer-too-large`, `answer-beyond-memory`
  */
 export function* requireSendableDeletion(
   { key, rangeEnd, prevKv }: DeleteRangeRequest,
   slice: Pick<WorkSlice, 'measure'>,
-  memory?: AnswerRoom,
+  memory?: ResponseRoom,
 ): Computation<number> {
   if (!prevKv || rangeEnd.length === 0) return 0;
   let bytes = 0;
@@ -47,7 +47,7 @@ export function* requireSendableDeletion(
     return true;
   });
   requireSendable(bytes);
-  return costOfAnswer(bytes, memory);
+  return costOfResponse(bytes, memory);
 }
 
 /**
@@ -56,9 +56,9 @@ export function* requireSendableDeletion(
  *
  * @throws StoreError `answer-beyond-memory`
  */
-export function costOfAnswer(bytes: number, memory: AnswerRoom | undefined): number {
-  // The answer is a copy of what was read.
-  const share = bytes > 0 && memory ? memory.shareOfAnswer(2 * bytes) : 0;
+export function costOfResponse(bytes: number, memory: ResponseRoom | undefined): number {
+  // The response is a copy of what was read.
+  const share = bytes > 0 && memory ? memory.shareOfResponse(2 * bytes) : 0;
   if (share > 1) throw new StoreError('answer-beyond-memory');
   return Math.floor(share * keysReadMax);
 }

@@ -6,17 +6,17 @@ import {
   headerFields,
   keyValueFields,
   keyValueLines,
-  messageAnswer,
+  messagePrintout,
   untyped,
-} from '../../printing/message-answer.ts';
-import type { Answer } from '../../printing/print.ts';
+} from '../../printing/message-printout.ts';
+import type { Printout } from '../../printing/print.ts';
 import { Colour } from '../../printing/text-writer.ts';
 
 const colours = { PUT: Colour.green, DELETE: Colour.red } as const;
 
-export function watchAnswer(response: WatchResponse): Answer {
+export function watchPrintout(response: WatchResponse): Printout {
   const { header, events } = response;
-  return messageAnswer(WatchResponse, response, {
+  return messagePrintout(WatchResponse, response, {
     simple: (out) => {
       for (const { type, kv, prevKv } of events) {
         const name = eventName(type);

@@ -1,7 +1,7 @@
 import { IncomingMessage } from 'node:http';
 import { Socket } from 'node:net';
 import { expect, it } from 'vitest';
-import { bodyOf } from './peer-answer.ts';
+import { bodyOf } from './peer-response.ts';
 
 it('the reader of a body is woken once for all chunks that arrive together', async () => {
   const message = new IncomingMessage(new Socket());

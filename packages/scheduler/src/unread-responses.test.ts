@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Account } from './account.ts';
 import { Sharing } from './sharing.ts';
-import type { Reader } from './unread-answers.ts';
+import type { Reader } from './unread-responses.ts';
 
 const mebibyte = 1024 * 1024;
 

@@ -19,8 +19,8 @@ export interface Reader {
 }
 
 interface Budgets {
-  readonly answers: Budget;
-  readonly stalledAnswers: Budget;
+  readonly responses: Budget;
+  readonly stalledResponses: Budget;
 }
 
 interface Waiting {
@@ -33,10 +33,10 @@ interface Waiting {
 }
 
 /**
- * Keeps unread answers from filling the memory: counts what waits for each client, and whether the client reads.
+ * Keeps unread responses from filling the memory: counts what waits for each client, and whether the client reads.
  * Without this, a client could request the whole store on any number of connections and read nothing.
  */
-export class UnreadAnswers {
+export class UnreadResponses {
   readonly #budgets: Budgets;
   readonly #setTimer: Clock['setTimer'];
   readonly #readers = new Set<Reader>();
@@ -101,9 +101,9 @@ export class UnreadAnswers {
   #check(reader: Reader): Waiting {
     const { bytesSent } = reader.stats;
     const before = this.#waiting.get(reader);
-    const { answers, stalledAnswers } = this.#budgets;
+    const { responses, stalledResponses } = this.#budgets;
     const idleChecks = before?.bytesSent === bytesSent ? before.idleChecks + 1 : 0;
-    const budget = idleChecks >= idleChecksMax ? stalledAnswers : answers;
+    const budget = idleChecks >= idleChecksMax ? stalledResponses : responses;
     const waiting = before?.budget === budget ? before : this.#begin(reader, budget);
     waiting.bytesSent = bytesSent;
     waiting.idleChecks = idleChecks;
@@ -111,7 +111,7 @@ export class UnreadAnswers {
     return waiting;
   }
 
-  #begin(reader: Reader, budget: Budget = this.#budgets.answers): Waiting {
+  #begin(reader: Reader, budget: Budget = this.#budgets.responses): Waiting {
     this.#forget(reader);
     const waiting: Waiting = { budget, holding: budget.holdingOf(reader.account), bytesSent: undefined, idleChecks: 0 };
     this.#waiting.set(reader, waiting);

@@ -1,7 +1,7 @@
 import type { MethodDescriptor } from '@quorate/protocol';
-import type { Answer } from '../servers/answer.ts';
+import type { Answer } from '../servers/response.ts';
 import { type Difference, named, sameMessage } from './difference.ts';
-import { isRefusalAlike, settleExceptions, settleOldAnswer } from './exceptions.ts';
+import { isRefusalAlike, settleExceptions, settleOldResponse } from './exceptions.ts';
 
 /**
  * gRPC codes that mean the server is broken, not that the request is wrong. They always count as a difference, even if
@@ -16,14 +16,14 @@ export type ComparedRelease = '3.7' | '3.5';
  * Compares two answers to a request. Returns `undefined` if they differ only in ways that the table of exceptions
  * allows.
  */
-export function compareAnswers(
+export function compareResponses(
   method: MethodDescriptor,
   request: object,
   etcd: Answer,
   quorate: Answer,
   release: ComparedRelease,
 ): Difference | undefined {
-  if (sameAnswer(method, request, etcd, quorate, release)) return undefined;
+  if (sameResponse(method, request, etcd, quorate, release)) return undefined;
   return {
     request: named(method.request, request),
     etcd: readable(method, etcd),
@@ -31,7 +31,7 @@ export function compareAnswers(
   };
 }
 
-function sameAnswer(
+function sameResponse(
   method: MethodDescriptor,
   request: object,
   etcd: Answer,
@@ -45,11 +45,13 @@ function sameAnswer(
   if (etcd.kind === 'error' || quorate.kind === 'error') return false;
   for (const { message } of [etcd, quorate]) {
     settleExceptions(method, message);
-    if (release === '3.5') settleOldAnswer(method, request, message);
+    if (release === '3.5') settleOldResponse(method, request, message);
   }
   return sameMessage(method.response, etcd.message, quorate.message);
 }
 
-function readable(method: MethodDescriptor, answer: Answer): unknown {
-  return answer.kind === 'message' ? named(method.response, answer.message) : { error: answer.code, text: answer.text };
+function readable(method: MethodDescriptor, response: Answer): unknown {
+  return response.kind === 'message'
+    ? named(method.response, response.message)
+    : { error: response.code, text: response.text };
 }

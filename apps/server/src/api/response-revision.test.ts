@@ -65,8 +65,8 @@ it.each<[string, (backend: Backend) => Promise<{ header: ResponseHeader | undefi
   [
     'Compact',
     async ({ kv }) => {
-      const answer = await kv.compact(CompactionRequest.create({ revision: 2, physical: true }), none, call);
-      return CompactionResponse.decode(answer as Uint8Array);
+      const response = await kv.compact(CompactionRequest.create({ revision: 2, physical: true }), none, call);
+      return CompactionResponse.decode(response as Uint8Array);
     },
   ],
   ['Alarm', ({ maintenance }) => maintenance.alarm(AlarmRequest.create(), none, call)],

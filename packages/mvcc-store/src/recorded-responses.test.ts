@@ -6,7 +6,7 @@ import { inspectRequest } from './testdata/inspect-request.ts';
 import { digest, recordedCount, recordedRequests } from './testdata/recorded.ts';
 import { openTestStore } from './testdata/test-store.ts';
 
-/** Recorded by `testdata/record.ts`: a digest of each of etcd's answers, or `-` for a request that is skipped. */
+/** Recorded by `testdata/record.ts`: a digest of each of etcd's responses, or `-` for a request that is skipped. */
 const recorded = readFileSync(join(import.meta.dirname, 'testdata/etcd-3.5.30.txt'), 'utf8')
   .trim()
   .split(/\s+/);

@@ -3,8 +3,8 @@ import { Account, allAtOnce, Gate, HeldBytes } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import type { WorkSlice } from '../state/work-slice.ts';
 import { remove } from '../testdata/requests.ts';
-import { type AnswerRoom, requireSendableDeletion } from './answer-size.ts';
 import type { RangeScan } from './range-scan.ts';
+import { type ResponseRoom, requireSendableDeletion } from './response-size.ts';
 import { scanInSlices } from './scan-in-slices.ts';
 
 const gibibyte = 2 ** 30;
@@ -13,7 +13,7 @@ const tooLarge = expect.objectContaining({ code: 'answer-too-large' });
 it('a range ends as soon as it has read more than a client can receive', () => {
   let steps = 0;
   const scan = {
-    isAnswer: true,
+    isResponse: true,
     fetch: () => undefined,
     get bytesRead() {
       return steps * gibibyte;
@@ -39,7 +39,7 @@ it('a deletion that would answer with more than a client can receive is refused'
       }
     },
   };
-  const check = (request: DeleteRangeRequest, memory?: AnswerRoom) =>
+  const check = (request: DeleteRangeRequest, memory?: ResponseRoom) =>
     allAtOnce(requireSendableDeletion(request, slice, memory));
   const everything = DeleteRangeRequest.create({ ...remove('a', 'b'), prevKv: true });
   expect(() => check(everything)).toThrow(tooLarge);
@@ -47,7 +47,7 @@ it('a deletion that would answer with more than a client can receive is refused'
   check({ ...everything, rangeEnd: new Uint8Array(0) });
   sizes[1] = 0;
   check(everything);
-  const memory = (free: number) => ({ shareOfAnswer: (bytes: number) => bytes / free });
+  const memory = (free: number) => ({ shareOfResponse: (bytes: number) => bytes / free });
   expect(() => check(everything, memory(gibibyte))).toThrow('needs more memory');
   expect(check(everything, memory(4 * gibibyte))).toBe(250_000);
 });

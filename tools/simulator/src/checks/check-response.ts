@@ -1,11 +1,11 @@
 import type { KeyValueOperation, Step, Version } from '@quorate/linearizability';
-import { isReadOnly, type KeyAnswer } from '../clients/key-requests.ts';
+import { isReadOnly, type KeyResponse } from '../clients/key-requests.ts';
 import type { AgreedHistory } from './agreed-history.ts';
 import { Violation } from './violation.ts';
 
-export interface AnswerToCheck {
+export interface ResponseToCheck {
   readonly operation: KeyValueOperation;
-  readonly answer: KeyAnswer;
+  readonly answer: KeyResponse;
   readonly serializable: boolean;
   /** The latest revision any client knew of when the request was sent. */
   readonly floor: number;
@@ -13,13 +13,13 @@ export interface AnswerToCheck {
 }
 
 /**
- * Compares an answer with the agreed history. Any write must be there at the answered revision, and any value read must
- * match it. The answer must not be older than what any client already knew when the request was sent. Throws a
+ * Compares a response with the agreed history. Any write must be there at the answered revision, and any value read
+ * must match it. The response must not be older than what any client already knew when the request was sent. Throws a
  * Violation.
  */
-export function checkAnswer(
+export function checkResponse(
   history: AgreedHistory,
-  { operation, answer, serializable, floor, who }: AnswerToCheck,
+  { operation, answer, serializable, floor, who }: ResponseToCheck,
 ): void {
   const { revision, response } = answer;
   const isRead = isReadOnly(operation);

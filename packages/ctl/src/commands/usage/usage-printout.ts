@@ -3,7 +3,7 @@ import { formatBytes, formatCount } from '@quorate/diagnosis';
 import { keyText } from '@quorate/go-text';
 import { KeyUsage, type UsageResponse } from '@quorate/protocol';
 import type { GoJson } from '../../format/go-json.ts';
-import type { Answer } from '../../printing/print.ts';
+import type { Printout } from '../../printing/print.ts';
 
 type Column = readonly [heading: string, cell: (usage: KeyUsage) => string];
 
@@ -14,7 +14,7 @@ const live: Column = ['LIVE', (usage) => sizeText(usage.liveBytes)];
 const history: Column = ['HISTORY', (usage) => sizeText(usage.historyBytes)];
 const growth: Column = ['GROWTH', ({ growthBytes }) => (growthBytes > 0 ? `+${formatBytes(growthBytes)}` : '-')];
 
-export function usageAnswer(response: UsageResponse, view: UsageView): Answer {
+export function usagePrintout(response: UsageResponse, view: UsageView): Printout {
   return {
     simple: (out) => {
       const sizes = view.growth === undefined ? [live, history] : [live, history, growth];

@@ -14,13 +14,13 @@ export interface BodyMemory {
 }
 
 /** A complete answer. */
-export interface PeerAnswer {
+export interface PeerResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly body: Uint8Array;
 }
 
-export interface AnswerLimits {
+export interface ResponseLimits {
   /** Maximum length of the body, in bytes. */
   readonly bytesMax: number;
   /** Time until the complete answer must have arrived, in milliseconds. */
@@ -34,8 +34,8 @@ export interface AnswerLimits {
 export async function ask(
   http: PeerHttp,
   request: PeerRequest,
-  { bytesMax, timeoutMs }: AnswerLimits,
-): Promise<PeerAnswer> {
+  { bytesMax, timeoutMs }: ResponseLimits,
+): Promise<PeerResponse> {
   const abort = new AbortController();
   const timer = http.clock.setTimer(timeoutMs, () => {
     abort.abort(new PeerError('timeout', `no answer from ${request.baseUrl} within ${timeoutMs} ms`));
@@ -44,7 +44,7 @@ export async function ask(
   request.signal?.addEventListener('abort', giveUp);
   try {
     const response = await http.send({ ...request, signal: abort.signal });
-    return answerOf(response, await readBody(response, bytesMax));
+    return responseOf(response, await readBody(response, bytesMax));
   } catch (error) {
     if (abort.signal.aborted) throw abort.signal.reason;
     abort.abort();
@@ -55,16 +55,16 @@ export async function ask(
   }
 }
 
-/** Reads the body of an answer whose headers have arrived. Rejects like `ask`. */
-export async function readAnswer(
+/** Reads the body of a response whose headers have arrived. Rejects like `ask`. */
+export async function readResponse(
   response: IncomingMessage,
   clock: Clock,
-  { bytesMax, timeoutMs }: AnswerLimits,
-): Promise<PeerAnswer> {
+  { bytesMax, timeoutMs }: ResponseLimits,
+): Promise<PeerResponse> {
   const late = new PeerError('timeout', `the response did not end within ${timeoutMs} ms`);
   const timer = clock.setTimer(timeoutMs, () => response.destroy(late));
   try {
-    return answerOf(response, await readBody(response, bytesMax));
+    return responseOf(response, await readBody(response, bytesMax));
   } catch (error) {
     response.destroy();
     throw asPeerError(error, 'the peer');
@@ -85,9 +85,9 @@ export async function* bodyOf(message: IncomingMessage): AsyncGenerator<Uint8Arr
 }
 
 /**
- * Reads an answer or request to its end. Rejects with a PeerError `bad-answer` if it is longer than `bytesMax`, at once
- * if its headers already say so. The connection then stays open, so that the sender of a long request still gets an
- * answer.
+ * Reads a response or request to its end. Rejects with a PeerError `bad-answer` if it is longer than `bytesMax`, at
+ * once if its headers already say so. The connection then stays open, so that the sender of a long request still gets
+ * an answer.
  */
 export async function readBody(message: IncomingMessage, bytesMax: number, memory?: BodyMemory): Promise<Uint8Array> {
   const tooLong = () => new PeerError('bad-answer', `a body of more than ${bytesMax} bytes`);
@@ -108,11 +108,11 @@ export async function readBody(message: IncomingMessage, bytesMax: number, memor
 }
 
 /** The text of a body, for error messages. */
-export function textOf({ body }: PeerAnswer): string {
+export function textOf({ body }: PeerResponse): string {
   return new TextDecoder().decode(body).trim();
 }
 
-function answerOf(response: IncomingMessage, body: Uint8Array): PeerAnswer {
+function responseOf(response: IncomingMessage, body: Uint8Array): PeerResponse {
   return { status: response.statusCode ?? 0, headers: response.headers, body };
 }
 

@@ -12,11 +12,11 @@ const waitingRequestsMax = 100;
  * other, as in Go's servers. Otherwise a single client could have any number of requests under way, and fill the memory
  * with answers that it does not read.
  */
-export function answerInOrder(server: Server, answer: RequestListener): void {
+export function respondInOrder(server: Server, respond: RequestListener): void {
   const connections = new WeakMap<Socket, Http1Connection>();
   server.on('connection', (socket) => connections.set(socket, new Http1Connection(socket)));
   server.on('request', (incoming, outgoing) => {
-    connections.get(incoming.socket)?.serve(outgoing, () => answer(incoming, outgoing));
+    connections.get(incoming.socket)?.serve(outgoing, () => respond(incoming, outgoing));
   });
 }
 

@@ -7,7 +7,7 @@ let chunk = new ArrayBuffer(0);
 let used = 0;
 
 /** Memory for one response, not zeroed. It belongs to the caller alone, but keeps the whole shared buffer alive. */
-export function allocateAnswer(length: number): Uint8Array {
+export function allocateResponse(length: number): Uint8Array {
   if (length > chunkBytes / 8) return new Uint8Array(Buffer.allocUnsafeSlow(length).buffer, 0, length);
   if (used + length > chunk.byteLength) {
     chunk = Buffer.allocUnsafeSlow(chunkBytes).buffer as ArrayBuffer;
@@ -21,7 +21,7 @@ export function allocateAnswer(length: number): Uint8Array {
 /** A copy of a small version, which does not keep its page of the database in memory. */
 export function withoutPage(kv: Uint8Array): Uint8Array {
   if (kv.length > chunkBytes / 8) return kv;
-  const copy = allocateAnswer(kv.length);
+  const copy = allocateResponse(kv.length);
   copy.set(kv);
   return copy;
 }

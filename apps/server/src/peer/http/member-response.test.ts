@@ -10,7 +10,7 @@ import { PeerClient } from '../client/peer-client.ts';
 import type { PeerError } from '../peer-error.ts';
 import { append, heartbeat, snapshotMessage } from '../testdata/messages.ts';
 import { TestPeer, testClusterId, until } from '../testdata/test-peer.ts';
-import { refusalIn } from './member-answer.ts';
+import { refusalIn } from './member-response.ts';
 import { PeerHttp } from './peer-request.ts';
 
 const msMax = 20_000;

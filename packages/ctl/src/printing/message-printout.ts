@@ -3,15 +3,15 @@ import type { AnyMessageCodec, KeyValue, MessageCodec, ResponseHeader } from '@q
 import { hexId } from '@quorate/protocol/conventions';
 import { messageJson } from '../format/message-json.ts';
 import { hexLease } from '../text/hex-bytes.ts';
-import type { Answer } from './print.ts';
+import type { Printout } from './print.ts';
 import type { TextWriter } from './text-writer.ts';
 
 /** A result that consists of a server message, from which its JSON and protobuf forms are derived. */
-export function messageAnswer<T extends object>(
+export function messagePrintout<T extends object>(
   codec: MessageCodec<T>,
   message: T,
-  { simple, fields, json, protobuf }: Pick<Answer, 'simple' | 'fields' | 'json' | 'protobuf'>,
-): Answer {
+  { simple, fields, json, protobuf }: Pick<Printout, 'simple' | 'fields' | 'json' | 'protobuf'>,
+): Printout {
   return {
     simple,
     fields,
@@ -21,12 +21,12 @@ export function messageAnswer<T extends object>(
 }
 
 /** The result of a command whose response only has a header. The simple format prints a sentence. */
-export function doneAnswer<T extends { header: ResponseHeader | undefined }>(
+export function donePrintout<T extends { header: ResponseHeader | undefined }>(
   codec: MessageCodec<T>,
   message: T,
   sentence: string,
-): Answer {
-  return messageAnswer(codec, message, {
+): Printout {
+  return messagePrintout(codec, message, {
     simple: (out) => out.line(sentence),
     fields: (out) => headerFields(out, message.header),
   });
