@@ -6,9 +6,8 @@ import { comparePositions, isBefore } from '../catalog/position.ts';
 import { UnencryptedError } from '../object/encoding.ts';
 import { type BackupEntry, lastRecordIn } from '../object/entry.ts';
 import { timelinesMax } from '../object/head.ts';
-import { type LogStamp, type Reading, SegmentReader, type Summary } from '../object/segment.ts';
+import { type LogStamp, type Reading, SegmentReader, type Stamps, type Summary } from '../object/segment.ts';
 import type { BackupSource } from '../source/backup-source.ts';
-import type { WriterMemory } from '../writer/writer-memory.ts';
 
 /** How many of a timeline's last segments are tried. */
 const segmentsMax = 8;
@@ -29,10 +28,17 @@ export interface TimelineEnd extends SegmentEnd {
   readonly damaged: readonly string[];
 }
 
+/** The stamps that a member keeps on its disk. */
+interface StampMemory {
+  readonly value: { readonly stamps?: Stamps | undefined };
+  readonly settled: Promise<void>;
+  addStamps(added: Stamps, step: number): void;
+}
+
 /** The member whose timeline is sought. */
 export interface Member {
   readonly source: BackupSource;
-  readonly memory?: WriterMemory;
+  readonly memory?: StampMemory;
 }
 
 /** How a source relates to a segment. */
@@ -116,7 +122,7 @@ export function hasApplied({ source, memory }: Member, stamp: LogStamp): boolean
 }
 
 /** Remembers the stamps of the other members, since all have one log. Resolves with whether all have responded. */
-export async function learnStamps(source: BackupSource, memory: WriterMemory): Promise<boolean> {
+export async function learnStamps(source: BackupSource, memory: StampMemory): Promise<boolean> {
   const responses = (await source.othersStamps?.()) ?? [];
   await memory.settled;
   // A forced start may give other entries the indexes that this member has not reached.
