@@ -5,6 +5,7 @@ import { readCatalogs } from './catalog/catalog.ts';
 import { shortIdOf, writerOfBase } from './catalog/names.ts';
 import { requestBase, requestDefault } from './catalog/notes.ts';
 import { pointId } from './catalog/position.ts';
+import type { BackupSource } from './source/backup-source.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 import { compressionNow } from './testdata/small-cluster.ts';
 
@@ -186,6 +187,54 @@ it('a member that began empty was not restored from a timeline without stamps', 
   for (let count = 0; count < 10; count++) empty.put('new', `${count}`);
   await backUp(empty);
   expect(await contentsOf(empty, await choicesOf(empty))).toEqual([empty.content, original.content]);
+});
+
+it.each(['is behind', 'has other records', 'has compacted its own'])(
+  'a stamp from before the last changes of a timeline does not vouch for a clone that %s',
+  async (what) => {
+    const { original, clone } = await twins();
+    await backUp(original);
+    for (const key of ['of', 'the original']) original.put(key, '');
+    // The next leader got these changes in a snapshot.
+    original.requestAt = () => undefined;
+    await backUp(original);
+    for (let count = what === 'is behind' ? 1 : 5; count > 0; count--) clone.put('of', 'the clone');
+    if (what === 'has compacted its own') clone.compact();
+    await backUp(clone);
+    expect(await contentsOf(clone, await choicesOf(clone))).toEqual([clone.content, original.content]);
+  },
+);
+
+/** The cluster as `backup run` sees it: without log and steps. */
+function polled({ source }: LoggedCluster): BackupSource {
+  return {
+    clusterId: source.clusterId,
+    get revision() {
+      return source.revision;
+    },
+    get compactRevision() {
+      return source.compactRevision;
+    },
+    open: async (after) => Object.assign(await source.open(after), { step: undefined }) as never,
+    copy: () => source.copy().then(({ revision, chunks }) => ({ revision, chunks })),
+  };
+}
+
+it('a polling writer does not presume that a timeline written beside its own is of its cluster', async () => {
+  const { original, clone, clock } = await twins();
+  for (let count = 0; count < 10; count++) clone.put('of', 'the clone');
+  clone.compact();
+  const arrive = await heldBack(original, async () => {
+    const dying = original.start({ source: polled(original) });
+    await original.write(3);
+    await clock.advance(2 * minute);
+    dying.stop();
+  });
+  clone.start({ source: polled(clone) });
+  await clock.advance(10_000);
+  arrive();
+  await clock.advance(5 * minute);
+  expect(await contentsOf(clone, await choicesOf(clone))).toEqual([clone.content, original.content]);
 });
 
 it('a copy of a member’s memory does not vouch for the roles in a timeline', async () => {

@@ -115,10 +115,11 @@ export function isSameCluster(relation: Relation): boolean {
   return relation === 'own' || relation === 'related';
 }
 
-/** Whether the cluster has applied an entry; undefined if neither the member's log nor its memory tells. */
+/** Whether the cluster has applied all of a stamp's segment; undefined if neither log nor memory tells. */
 export function hasApplied({ source, memory }: Member, stamp: LogStamp): boolean | undefined {
   const crc = memory?.value.stamps?.[stamp.index];
-  return source.hasApplied?.(stamp) ?? (crc === undefined ? undefined : crc === stamp.crc);
+  const isApplied = source.hasApplied?.(stamp) ?? (crc === undefined ? undefined : crc === stamp.crc);
+  return isApplied && stamp.isStale ? undefined : isApplied;
 }
 
 /** Remembers the stamps of the other members, since all have one log. Resolves with whether all have responded. */

@@ -74,6 +74,8 @@ export interface LogStamp {
   readonly origin?: string | undefined;
   /** Tells apart clusters that were founded or restored separately. Undefined if that is not known. */
   readonly originId?: string | undefined;
+  /** Whether its segment may have later changes, because the log had no newer request. A clone may have it then. */
+  readonly isStale?: boolean | undefined;
 }
 
 /** The checksums of stamps, by their indexes. */

@@ -163,7 +163,7 @@ export async function overlapsWithItself(
       if (tail.end.revision === 1) return undefined;
       continue;
     }
-    const isAncestor = await descends(context, end, tail);
+    const isAncestor = await descends(context, end, tail, false);
     if (!isAncestor) return isAncestor;
   }
   return true;
@@ -192,9 +192,10 @@ async function lineageOf(
     return { rivals: [], restoredFrom: { ...before, ...(await context.memory.restoredFrom(context.clock.wallMs())) } };
   }
   const current: Earlier[] = [];
-  for (const catalog of currentTimelines(restorable)) {
+  const candidates = currentTimelines(restorable);
+  for (const catalog of candidates) {
     const end = await readAnyEnd(context, catalog);
-    const isAncestor = end ? await descends(context, end, own?.summary) : false;
+    const isAncestor = end ? await descends(context, end, own?.summary, candidates.length === 1) : false;
     if (mayWait && isAncestor === undefined) {
       throw new Error('a member that may know whether the last timeline is of this cluster does not respond');
     }
@@ -224,12 +225,14 @@ function readAnyEnd({ target, format }: WriterContext, catalog: Catalog): Promis
 
 /**
  * Whether the source has all changes of a timeline, so that a restore may pass over that one; undefined while only a
- * silent member could tell. `own` is of a timeline that the source continues, if there is one.
+ * silent member could tell. `own` is of a timeline that the source continues, if there is one. `isAlone` says that no
+ * other timeline was written at the same time.
  */
 async function descends(
   context: WriterContext,
   end: SegmentEnd,
   own: Lineage | undefined,
+  isAlone: boolean,
 ): Promise<boolean | undefined> {
   const { rivals = [], chosen } = end.summary ?? {};
   // The operator chooses an idle original over its clone. The clone still has the original's last entry, and its next
@@ -241,5 +244,5 @@ async function descends(
   // etcd shows no log, so no proof outlasts a compaction, and each long pause of `backup run` would make restores ask.
   const isPolled = end.segment.kind === 'polled' && context.source.step === undefined;
   const isContested = rivals.length > 0 || chosen !== own?.chosen;
-  return isPolled && (!isContested || context.memory.value.timelineId === end.timeline.id);
+  return isPolled && isAlone && (!isContested || context.memory.value.timelineId === end.timeline.id);
 }

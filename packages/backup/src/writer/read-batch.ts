@@ -56,13 +56,14 @@ export async function readBatch(
           : { end, compactions: [], isKnown: false, hash: undefined };
     const hasGap = !(isExact && state.isKnown) && isBefore(start, state.end);
     const blocks = entries.finish();
+    const hasChanges = hasGap || revision > start.revision;
     const summary = {
       start,
       end: state.end,
       marks: marks.between(start, state.end, tail.mark).map((mark) => settled(mark, state.end, view)),
       compactions: [{ ...start, compactRevision: tail.compactRevision }, ...state.compactions],
       gaps: hasGap ? [{ start, end: state.end, isClosed: state.isKnown }] : [],
-      stamp: source.stamp?.() ?? tail.stamp,
+      stamp: source.stamp?.() ?? (tail.stamp && hasChanges ? { ...tail.stamp, isStale: true } : tail.stamp),
       follows: tail.stamp,
       rivals: tail.rivals,
       chosen: tail.chosen,
