@@ -42,13 +42,9 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
   const lastStep = Math.max(...backups.states.keys());
   await checkPoint(backups, history, lastStep, undefined).catch(async (error: unknown) => {
     const [latest, ...earlier] = catalogs;
-    const reading = { target: backups.target, format: { compression: compressionNow } };
-    const ends = await Promise.all(earlier.map((each) => readEnd(each, reading)));
-    // Just after a snapshot, the log has no entry for a stamp. `timelines` has shown that the last record is gone too.
-    const lacksStamp = ends.some((end) => end && end.segment.to > 1 && !end.summary?.stamp);
-    const mustChoose =
-      (lacksStamp || earlier.some(isUnprovable)) && error instanceof BackupError && error.code === 'ambiguous';
-    if (!mustChoose || latest === undefined) throw error;
+    if (latest === undefined || !(error instanceof BackupError && error.code === 'ambiguous')) throw error;
+    const lackStamps = await Promise.all(earlier.map((each) => lacksStamp(backups, each)));
+    if (!lackStamps.includes(true) && !earlier.some(isUnprovable)) throw error;
     // The last window may begin at a later entry, which has no request.
     const step = Math.max(lastStep, windowsOf(latest).at(-1)?.from.step ?? 0);
     const point = pointId({ revision: newest, step, timeline: shortIdOf(latest.timeline) });
@@ -72,6 +68,13 @@ async function checkTakeovers(backups: Backups, history: AgreedHistory, catalog:
     const point = pointId({ ...end, timeline: shortIdOf(catalog.timeline) });
     await checkPoint(backups, history, split?.[0] ?? stepAt(end), point);
   }
+}
+
+/** Whether a timeline ends where a log had no request. `timelines` has shown that its last record is gone too. */
+async function lacksStamp({ target, unloggedAt }: Backups, catalog: Catalog): Promise<boolean> {
+  const end = await readEnd(catalog, { target, format: { compression: compressionNow } });
+  if (end === undefined || end.segment.to <= 1 || !unloggedAt.has(end.segment.to)) return false;
+  return end.summary?.stamp === undefined || end.summary.stamp.isStale === true;
 }
 
 /** Base backups with keys, but no stored change: nothing tells the next leader that they are of its own cluster. */

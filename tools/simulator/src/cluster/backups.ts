@@ -24,6 +24,8 @@ export class Backups {
    * over a database. From then on, a compaction may leave a gap.
    */
   readonly forgottenAt: number[] = [];
+  /** The revisions at which a member started or took over a database. Its log may have had no request then. */
+  readonly unloggedAt: Set<number> = new Set();
   /** Users, roles and leases after each request, by its index in the log, and at 0 those before the first. */
   readonly states: Map<number, { readonly revision: number; readonly state: readonly string[] }> = new Map();
   /** The timelines that were begun, and whether their writers could have continued another one. */
@@ -49,7 +51,12 @@ export class Backups {
     if (this.states.size === 0) this.#record(0, member);
     if (this.#seen.has(member.id)) this.forgottenAt.push(revisionNow());
     this.#seen.add(member.id);
-    member.state.store.onRestore(() => this.forgottenAt.push(revisionNow()));
+    const { store } = member.state;
+    this.unloggedAt.add(store.revision);
+    store.onRestore(() => {
+      this.forgottenAt.push(revisionNow());
+      this.unloggedAt.add(store.revision);
+    });
   }
 
   storageOf(life: Life, member: Member): BackupStorage {
