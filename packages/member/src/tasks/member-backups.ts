@@ -132,7 +132,7 @@ export class MemberBackups {
     return this.#writer.status;
   }
 
-  /** For a leader that has not seen that part of the log itself. */
+  /** For the other members, so that the next leader can prove which timeline is the cluster's. */
   get stamps(): BackupWriter['stamps'] {
     return this.#writer.stamps;
   }
