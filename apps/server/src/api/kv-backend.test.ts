@@ -13,7 +13,7 @@ function streamRead(name: string, read: () => unknown, { later = laterAuthentica
     measures: { ranges: { observe: pass }, requests: { observe: pass } },
     slowApplies: { limitMs: 100 },
     authorization: later.authorization,
-    state: { auth: later.auth, store: { rangeStreamed: read, readTxnStreamed: read } },
+    state: { auth: later.auth, store: { rangeSliced: read, readTxnSliced: read } },
   };
   const backend = createKvBackend(mockPipeline(member), new VirtualClock(), logger);
   const method = { path: `/etcdserverpb.KV/${name}` };
