@@ -110,7 +110,13 @@ export function pathOfFlag(flag: FlagName): string {
 const transportSections = ['client-transport-security', 'peer-transport-security'] as const;
 
 function unknownIn(section: string, keys: Section, key: string): FileKey {
-  const similar = compared(key, Object.keys(keys)).find(({ share }) => share >= 0.7);
+  const names = compared(key, Object.keys(keys));
+  // A key that is written from memory, such as `trusted-ca-cert`, has the right words but is many edits away.
+  const words = key.split(/[^a-z]+/);
+  const similar =
+    names.find(({ edits }) => edits <= 2) ??
+    names.find(({ name }) => name.split('-').filter((word) => words.includes(word)).length >= 2) ??
+    names.find(({ share }) => share >= 0.7);
   const isTransport = transportSections.some((name) => name === section);
   return similar
     ? { is: isTransport ? 'misspelt-access-rule' : 'unknown', meant: `${section}.${similar.name}` }
