@@ -14,5 +14,4 @@ export type { Leaf, ReadTransaction, WriteTransaction } from './api/transaction.
 export type { CopyOptions, DatabaseCopy } from './copy.ts';
 export { Database } from './database.ts';
 export { DatabaseError, type DatabaseErrorCode } from './database-error.ts';
-export { type CompactOptions, compact } from './defragment/compact.ts';
 export type { FetchOptions } from './walk/page-loader.ts';

@@ -24,8 +24,7 @@ export { type Http2Clock, type Http2Timer, systemClock } from './limits/clock.ts
 export { type Http2Counter, http2Counters } from './limits/http2-counter.ts';
 export { defaultLimits, type Http2Limits } from './limits/http2-limits.ts';
 
-// For tests and other byte streams.
+// For other byte streams.
 
-export { memoryTransportPair } from './transport/memory-transport.ts';
 export { readSocket } from './transport/read-socket.ts';
 export type { Transport, TransportHandler } from './transport/transport.ts';

@@ -7,7 +7,6 @@ import { drawShape, mutate } from '../testdata/history.ts';
 import { ModelBucket, requireSame, toKey, toText } from '../testdata/model.ts';
 import { newDisk } from '../testdata/new-disk.ts';
 import { problemsOf } from '../testdata/problems-of.ts';
-import { compact } from './compact.ts';
 
 // So that transactions have full leaves both with and without a place in the file.
 beforeEach(() => turnKnobs((name) => (name === 'unplacedPages' ? 1 : undefined)));
@@ -149,26 +148,6 @@ it('the copy gets the name of the database only after its last write and sync', 
   expect(kinds[at - 1]).toBe('sync');
   expect(kinds.slice(at).filter((kind) => kind === 'write' || kind === 'sync')).toEqual([]);
   await db.close();
-});
-
-it('compact copies a closed file without its free pages and leaves it as it is', async () => {
-  const { disk, db } = await thinned();
-  const size = db.sizeBytes();
-  await expect(compact({ disk, clock: new HastyClock(), from: path, to: 'd/small' })).rejects.toMatchObject({
-    code: 'locked',
-  });
-  await db.close();
-  const before = disk.contents(path);
-  const result = await compact({ disk, clock: new HastyClock(), from: path, to: 'd/small' });
-  expect(disk.contents(path)).toEqual(before);
-  expect(result.sizeBytesBefore).toBe(size);
-  disk.crash('none');
-  const small = await Database.open({ disk, path: 'd/small' });
-  expect(small.sizeBytes()).toBe(result.sizeBytesAfter);
-  expect(small.sizeBytes()).toBeLessThan(size / 10);
-  expect(await problemsOf(small)).toEqual([]);
-  expect(small.beginRead().get('key', toKey('4950'.padStart(17, '0')))?.length).toBe(100);
-  await small.close();
 });
 
 it('continuous writes do not keep it from finishing', async () => {

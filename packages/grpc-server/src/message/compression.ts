@@ -4,9 +4,6 @@ import { Gate } from '@quorate/scheduler';
 import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 
-/** Encodings that this server supports, in the format of `grpc-accept-encoding`. */
-export const acceptedEncodings = 'gzip';
-
 export type Encoding = 'identity' | 'gzip';
 
 /** Up to this many uncompressed bytes, compressing is faster than handing the work to another thread. */

@@ -6,11 +6,6 @@ export interface MessageDecoder<T> {
   decode(bytes: Uint8Array): T;
 }
 
-/** Encodes a message into bytes. */
-export interface MessageEncoder<T> {
-  encode(message: T): Uint8Array;
-}
-
 /** One encoded response, returned directly or as a promise. */
 export type Reply = EncodedMessage | Promise<EncodedMessage>;
 

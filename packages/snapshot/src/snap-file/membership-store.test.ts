@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { clusterMember } from '../cluster/cluster-member.ts';
 import { encodeMember, goJsonString } from '../cluster/member-json.ts';
-import { decodePublishedAttributes, encodeMembershipStore } from './membership-store.ts';
+import { encodeMembershipStore } from './membership-store.ts';
 
 interface StoreJson {
   Root: NodeJson;
@@ -48,14 +48,6 @@ it('stores members, their attributes, removed members and the version where etcd
   expect(store.CurrentVersion).toBe(2);
   const { Events, Capacity } = store.WatcherHub.EventHistory.Queue;
   expect([Events.length, Capacity]).toEqual([1_000, 1_000]);
-});
-
-it('reads what members have published', () => {
-  const silent = clusterMember({ id: 0xabn, peerUrls: ['http://b:1'] });
-  const content = encodeMembershipStore({ members: [started, silent] });
-  const { name, clientUrls } = started;
-  expect(decodePublishedAttributes(content)).toEqual(new Map([[started.id, { name, clientUrls }]]));
-  expect(decodePublishedAttributes(new Uint8Array(0)).size).toBe(0);
 });
 
 it('writes nodes exactly as etcd does', () => {

@@ -6,7 +6,6 @@ import {
   encodeAttributesJson,
   encodeRaftAttributesJson,
   goJsonString,
-  type PublishedAttributes,
 } from '../cluster/member-json.ts';
 
 /** Number of events that etcd's old store keeps for its watchers. It cannot load a queue of any other length. */
@@ -86,13 +85,6 @@ export function decodeMembershipStore(content: Uint8Array): MemberList | undefin
   );
   if (members.length === 0) return undefined;
   return { members, removedIds: folder('removed_members').map(([id]) => BigInt(`0x${id}`)) };
-}
-
-/** Decodes what members have published about themselves from the same content, by member id. */
-export function decodePublishedAttributes(content: Uint8Array): Map<bigint, PublishedAttributes> {
-  const members = decodeMembershipStore(content)?.members ?? [];
-  const published = members.filter(({ name, clientUrls }) => name !== '' || clientUrls.length > 0);
-  return new Map(published.map(({ id, name, clientUrls }) => [id, { name, clientUrls }]));
 }
 
 interface StoreNode {
