@@ -16,7 +16,7 @@ packageExtensions:
     dependencies:
       typescript: ^6.0.0
 # The pinned Node runs everything; the one of the machine only starts the installation.
-nodeVersion: 26.10.0
+nodeVersion: 26.15.1
 # An installation from git installs the dependencies of the root too, so the tools are those of scripts/, and their programs
 # are linked to the root from there.
 publicHoistPattern:

@@ -19,8 +19,7 @@ function findFastCheck(): string | undefined {
 
 const manifest = findFastCheck();
 if (manifest !== undefined) {
-  // The CommonJS build has settings of its own, so this must be the ES module.
-  const entry = JSON.parse(readFileSync(manifest, 'utf8')).exports['.'].import.default;
+  const entry = JSON.parse(readFileSync(manifest, 'utf8')).exports['.'];
   const { configureGlobal } = await import(realpathSync(join(dirname(manifest), entry)));
   configureGlobal({ seed });
 }

@@ -20,6 +20,7 @@ function load() {
   return native;
 }
 
-export const hash = (...args) => load().hash(...args);
-export const hashSync = (...args) => load().hashSync(...args);
+// The native functions take the package's options one by one: cost, salt, version and rejectLongPasswords.
+export const hash = (password, { cost }) => load().hash(password, cost, undefined, undefined, false);
+export const hashSync = (password, { cost }) => load().hashSync(password, cost, undefined, undefined, false);
 export const verify = (...args) => load().verify(...args);

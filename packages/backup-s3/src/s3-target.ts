@@ -117,7 +117,7 @@ class S3Target implements BackupTarget {
 
   async *#pages(query: { Prefix: string; Delimiter?: string }, after?: string): AsyncGenerator<ListObjectsV2Output> {
     const visited = new Set<string>();
-    for (let from: object = after ? { StartAfter: after } : {}; ; ) {
+    for (let from: object = after ? { StartAfter: after } : {}; ;) {
       const page = await this.#explained('list', (client) =>
         client.send(new ListObjectsV2Command({ Bucket: this.#location.bucket, ...query, ...from })),
       );

@@ -1,7 +1,7 @@
 import fs from 'node:fs/promises';
 import nodePath from 'node:path';
 import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ReadBucket } from './api/bucket.ts';
 import { Database } from './database.ts';

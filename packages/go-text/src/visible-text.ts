@@ -28,7 +28,7 @@ export function keyText(key: Uint8Array): string {
 export function losslessText(bytes: Uint8Array): string {
   let text = '';
   let start = 0;
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = sequenceLength(bytes, at);
     if (length === 0) {
       text += decoder.decode(bytes.subarray(start, at)) + String.fromCharCode(0xdc00 + (bytes[at] ?? 0));

@@ -25,7 +25,7 @@ it('entries that a former leader has replaced do not make it vote for a member t
 
   // Writes until the last one has triggered a snapshot, so that no entry follows it in the log.
   const keys: string[] = [];
-  for (let snapshotIndex = 0; snapshotIndex === 0; ) {
+  for (let snapshotIndex = 0; snapshotIndex === 0;) {
     keys.push(`key${keys.length}`);
     await b.put(keys.at(-1) as string, 'acknowledged');
     await clock.advance(300);

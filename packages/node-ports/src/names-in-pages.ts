@@ -47,7 +47,7 @@ export async function* namesInPages(path: string): AsyncGenerator<string[]> {
   }
   const reader = new Worker(readerSource, { eval: true, execArgv: [], workerData: path, resourceLimits: smallThread });
   try {
-    for (let isFull = true; isFull; ) {
+    for (let isFull = true; isFull;) {
       reader.postMessage('next');
       const [names] = (await once(reader, 'message')) as [string[]];
       isFull = names.length === pageNamesMax;

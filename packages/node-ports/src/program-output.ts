@@ -87,7 +87,7 @@ export class ProgramOutput {
   #writeNow(data: string | Uint8Array): void {
     const bytes = typeof data === 'string' ? Buffer.from(data) : data;
     try {
-      for (let position = 0; position < bytes.length; )
+      for (let position = 0; position < bytes.length;)
         position += lastWords.writeSync(this.#descriptor, bytes, position);
     } catch (error) {
       this.#fail(error as NodeJS.ErrnoException);

@@ -10,13 +10,7 @@
  * - `TOO_DEEP`: messages or groups are nested deeper than `recursionLimit`.
  */
 export type DecodeErrorCode =
-  | 'TRUNCATED'
-  | 'VARINT_TOO_LONG'
-  | 'INVALID_TAG'
-  | 'WRONG_WIRE_TYPE'
-  | 'OUT_OF_RANGE'
-  | 'INVALID_UTF8'
-  | 'TOO_DEEP';
+  'TRUNCATED' | 'VARINT_TOO_LONG' | 'INVALID_TAG' | 'WRONG_WIRE_TYPE' | 'OUT_OF_RANGE' | 'INVALID_UTF8' | 'TOO_DEEP';
 
 /** The bytes are not a valid message of the expected type. */
 export class DecodeError extends Error {

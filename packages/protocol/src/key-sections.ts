@@ -29,7 +29,7 @@ export async function* guidedSections(
   revision: number,
   from: Uint8Array = zero,
 ): AsyncGenerator<GuidedSection> {
-  for (let [key, limit] = [from, 16]; ; ) {
+  for (let [key, limit] = [from, 16]; ;) {
     const page = await guide(RangeRequest.create({ key, rangeEnd: zero, revision, limit, serializable: true }));
     let [kvs, bytes]: [KeyValue[], number] = [[], 0];
     limit = Math.min(2 * limit, sectionKeysMax);
@@ -57,7 +57,7 @@ export function sectionsAt(keys: readonly Uint8Array[]): Section[] {
 /** The keys that a member has in a section, which may be more than the guide has. */
 export async function* keysIn(read: ReadRange, section: Section, revision: number): AsyncGenerator<KeyValue> {
   const request = { rangeEnd: section.rangeEnd, revision, limit: sectionKeysMax, serializable: true };
-  for (let { key } = section; ; ) {
+  for (let { key } = section; ;) {
     const { kvs, more } = await read(RangeRequest.create({ ...request, key }));
     yield* kvs;
     const last = kvs.at(-1);

@@ -24,7 +24,7 @@ export async function keepBroken(disk: Disk, { segment, offset }: LogEnd): Promi
     try {
       await copy.truncate(0);
       const chunk = new Uint8Array(chunkBytes);
-      for (let at = 0; ; ) {
+      for (let at = 0; ;) {
         const count = await source.read(chunk, at);
         if (count === 0) break;
         await copy.write(chunk.subarray(0, count), at);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 
 // Guards `vitest.seed.ts` in the root, from a package that has fast-check.

@@ -73,7 +73,7 @@ if (hasManyCases) {
     third.restart('etcd');
     await Promise.all([restart(first), restart(second)]);
     // Members of Quorate compare every five seconds.
-    for (const end = Date.now() + 12_000; Date.now() < end; ) await compact();
+    for (const end = Date.now() + 12_000; Date.now() < end;) await compact();
     await third.stop();
     third.restart('quorate');
     await compactUntilAgreed();

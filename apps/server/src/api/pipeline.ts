@@ -134,7 +134,7 @@ export class Operation<Request> implements WriteListener<unknown> {
     const { member, identity } = this.#pipeline;
     const rules = this.#rulesNow();
     const arrived = identity.orUndefined(this.call);
-    for (let isCaughtUp = false; !isCaughtUp; ) {
+    for (let isCaughtUp = false; !isCaughtUp;) {
       isCaughtUp = await member.linearizableBarrier().then(() => true, falseIfTimedOut);
       if (this.call.cancelled) throw this.call.signal.reason;
       if ((this.call as Partial<StreamCall>).ended) return;

@@ -43,7 +43,7 @@ export function bcryptPasswords(givenCost: number, logger: Logger): Passwords {
     });
   }
   try {
-    hashSync('', costs.min);
+    hashSync('', { cost: costs.min });
   } catch (error) {
     logger.error('failed to load bcrypt; passwords can be neither set nor checked on this member', {
       error: (error as Error).message,
@@ -55,9 +55,9 @@ export function bcryptPasswords(givenCost: number, logger: Logger): Passwords {
       if (Buffer.byteLength(password) > passwordBytesMax) {
         throw new Error(`bcrypt: password length exceeds ${passwordBytesMax} bytes`);
       }
-      return withEtcdPrefix(await hashes.run(() => hash(password, cost)));
+      return withEtcdPrefix(await hashes.run(() => hash(password, { cost })));
     },
     matches: (password, hashed) => hashes.run(() => verify(password, hashed)),
-    hashNow: (password) => withEtcdPrefix(hashSync(password, cost)),
+    hashNow: (password) => withEtcdPrefix(hashSync(password, { cost })),
   };
 }

@@ -37,7 +37,7 @@ export async function joinRegistry(
   await patiently('cluster status check', () => placesOf(registry));
   await patiently('register member itself', () => registry.register(self));
   logger.info('register member itself successfully', { memberKey: registry.ownKey, memberInfo: self });
-  for (let known = 0; ; ) {
+  for (let known = 0; ;) {
     const { size, founders, revision } = await patiently('cluster status check', () => placesOf(registry));
     for (const { key, value } of founders.slice(known)) {
       logger.info('found peer from discovery service', { memberKey: key, memberInfo: value });

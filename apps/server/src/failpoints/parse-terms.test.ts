@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseTerms } from './parse-terms.ts';
 import { TermError } from './term.ts';

@@ -40,7 +40,7 @@ const behind = new Set<GapRecorder>();
 
 /** Blocks until the readers of all logs have taken the lines that wait for them. `process.exit` calls it by itself. */
 export function writeLastWords(): void {
-  for (const untilMs = performance.now() + lastWordsMsMax; behind.size > 0 && performance.now() < untilMs; ) {
+  for (const untilMs = performance.now() + lastWordsMsMax; behind.size > 0 && performance.now() < untilMs;) {
     for (const recorder of behind) recorder.resume();
     if (behind.size > 0) sleepAtExit(slowPollMs);
   }

@@ -72,7 +72,7 @@ export class LineWriter extends SteppedOutput {
   *append(lines: string): LogSteps<Loss | undefined> {
     const start = this.#isTorn ? 1 : 0;
     const bytes = Buffer.from(this.#isTorn ? `\n${lines}` : lines);
-    for (let written = 0; written < bytes.length; ) {
+    for (let written = 0; written < bytes.length;) {
       try {
         written += yield* this.calls.make('write', this.#descriptor(), bytes.subarray(written));
       } catch (error) {

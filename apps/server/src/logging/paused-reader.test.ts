@@ -32,7 +32,7 @@ afterEach(() => {
 function readLines(): string[] {
   reader ??= openSync(`${folder}/pipe`, constants.O_RDWR | constants.O_NONBLOCK);
   const buffer = Buffer.alloc(1024 * 1024);
-  for (let text = ''; ; ) {
+  for (let text = ''; ;) {
     vi.advanceTimersByTime(50);
     try {
       text += buffer.toString('utf8', 0, readSync(reader, buffer));

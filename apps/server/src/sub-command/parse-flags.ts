@@ -5,8 +5,7 @@ import type { FlagTable, ValuesOf } from './sub-command.ts';
 
 /** The parsed flags of a sub-command, or a request for its help. */
 export type ParsedFlags<Flags extends FlagTable> =
-  | { readonly wantsHelp: true }
-  | { readonly wantsHelp: false; readonly values: ValuesOf<Flags> };
+  { readonly wantsHelp: true } | { readonly wantsHelp: false; readonly values: ValuesOf<Flags> };
 
 /**
  * Returns the flags for `start`, from both before and after that word; undefined if the word is missing. As in etcd, a

@@ -227,7 +227,7 @@ export class Upstream {
     needsVoter: boolean,
     open: (picked: Picked) => Result | Promise<Result>,
   ): Promise<Result> {
-    for (let endMs: number | undefined; ; ) {
+    for (let endMs: number | undefined; ;) {
       const picked = this.#pick(needsVoter);
       if (picked !== undefined) return open(picked);
       endMs ??= this.runtime.clock.monotonicMs() + (this.#settings.connectMs ?? connectMsDefault);

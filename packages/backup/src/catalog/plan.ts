@@ -31,7 +31,7 @@ export function branchOf({ from, changes }: Window, writer?: string): readonly S
   if (tip === undefined) return [];
   const branch = [tip];
   let candidates: Segment[] = [];
-  for (let [at, later] = [0, tip]; isBefore(from, later.start); ) {
+  for (let [at, later] = [0, tip]; isBefore(from, later.start);) {
     const { start: reached, writer: laterWriter } = later;
     for (let next = byEnd[at]; next !== undefined && !isBefore(next.end, reached); next = byEnd[++at]) {
       candidates.push(next);

@@ -70,7 +70,7 @@ function chain(
 ): readonly Segment[] {
   const chosen: Segment[] = [];
   const sorted = changes.toSorted((a, b) => a.after - b.after || a.fromMs - b.fromMs);
-  for (let [at, reached] = [0, from]; ; ) {
+  for (let [at, reached] = [0, from]; ;) {
     let best: Segment | undefined;
     for (let next = sorted[at]; next !== undefined && next.after <= reached; next = sorted[++at]) {
       if (next.to > (best?.to ?? reached)) best = next;

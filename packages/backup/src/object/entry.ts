@@ -147,7 +147,7 @@ function writeLength(block: Uint8Array, at: number, length: number): number {
 /** Reads the entries of a block. Keys and values are views of it. */
 export function* readEntries(block: Uint8Array): Generator<BackupEntry, void> {
   const view = new DataView(block.buffer, block.byteOffset, block.length);
-  for (let at = 0; at < block.length; ) {
+  for (let at = 0; at < block.length;) {
     const keyStart = at + headerBytes;
     if (keyStart > block.length) throw new BackupError('damaged', 'a block of changes ends within an entry');
     const valueStart = keyStart + view.getUint32(at + 1);

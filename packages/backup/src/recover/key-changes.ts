@@ -35,7 +35,7 @@ export async function* inPages(
   { key: begin, rangeEnd }: KeyRange,
   read: (request: RangeRequest) => Promise<KeyPage>,
 ): AsyncGenerator<KeyValue> {
-  for (let key = begin; ; ) {
+  for (let key = begin; ;) {
     const { kvs, more } = await read(RangeRequest.create({ key, rangeEnd, limit: pageKeysMax }));
     yield* kvs;
     const last = kvs.at(-1);

@@ -23,7 +23,7 @@ export interface RecordBatch {
 export async function* baseRecords(database: Database): AsyncGenerator<RecordBatch> {
   const transactionBytesMax = Math.max(transactionBytesMin, database.sizeBytes() * transactionShare);
   let last: Uint8Array | undefined;
-  for (let isCut = true; isCut; ) {
+  for (let isCut = true; isCut;) {
     using transaction = database.beginRead();
     let readBytes = 0;
     isCut = false;

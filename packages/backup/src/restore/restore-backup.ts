@@ -120,7 +120,7 @@ export async function restorePoint(options: RestoreBackupOptions & ReadingOption
   const damaged = new Map<string, BackupError>();
   const needed = options.point === undefined ? undefined : parsePointId(options.point);
   let query: PointQuery = { needsState: !options.isTemporary, ...options };
-  for (let attempt = 1; ; ) {
+  for (let attempt = 1; ;) {
     try {
       // Only a raised revision depends on other clusters.
       const clusterId = options.isTemporary ? options.clusterId : undefined;

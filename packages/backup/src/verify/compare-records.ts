@@ -17,7 +17,7 @@ const recordsPerView = knob('comparedRecordsPerView', 10_000, 2);
 export async function compareRecords(restored: Database, store: Store, revision: number): Promise<void> {
   const pace = store.sharing.turns.pace();
   using backup = restored.beginRead();
-  for (let from: Uint8Array | undefined = revisionKey(0, 0); from !== undefined; ) {
+  for (let from: Uint8Array | undefined = revisionKey(0, 0); from !== undefined;) {
     using live = await store.backend.beginRead();
     from = await compareSome(backup, live, from, { store, revision, pace });
   }

@@ -15,7 +15,7 @@ const keyAt = (index: number) => toKey(String(index).padStart(17, '0'));
 /** Appends values as etcd does, with a commit after every `commitBytes`. */
 async function filled(sizes: readonly number[], commitBytes: number, fillPercent = 0.9): Promise<Database> {
   const db = await Database.open({ disk: newDisk(), path: 'd/db', pageSize });
-  for (let at = 0; at < sizes.length; ) {
+  for (let at = 0; at < sizes.length;) {
     const tx = db.beginWrite();
     const bucket = Object.assign(tx.createBucketIfMissing('key'), { fillPercent });
     for (let bytes = 0; at < sizes.length && bytes < commitBytes; at++) {

@@ -45,7 +45,7 @@ export class PageBitmap {
   /** The first of `span` consecutive pages that are all in the set, at or after `from` and before `to`. */
   findRun(span: number, from: number, to: number): number | undefined {
     let run = 0;
-    for (let id = from; id < to; ) {
+    for (let id = from; id < to;) {
       // One step covers all following pages of this word that are in the set too, or are not in it either.
       const rest = (this.#words[id >>> 5] ?? 0) >>> (id & 31);
       const isIn = (rest & 1) === 1;

@@ -83,7 +83,7 @@ export class WritableBucket implements WriteBucket {
   deleteAll(keys: readonly Uint8Array[]): number {
     this.tree.requireOpen();
     let deleted = 0;
-    for (let at = 0; at < keys.length; ) {
+    for (let at = 0; at < keys.length;) {
       const count = this.tree.deleteFromPage(keys, at);
       for (let change = 0; change < count; change++) this.#onChange(0);
       deleted += count || Number(this.delete(keys[at] as Uint8Array));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { WriteBucket } from '../api/bucket.ts';
 import { Database } from '../database.ts';

@@ -1,5 +1,5 @@
 import { turnKnobs } from '@quorate/ports';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Database } from '../database.ts';
 import { Page } from '../pages/page.ts';

@@ -55,7 +55,7 @@ async function* leavesUnder(
 ): AsyncGenerator<readonly Page[]> {
   if (depth > depthMax) throw circle(branch.id);
   const child = (index: number) => branch.childReference(start === 'end' ? branch.count - 1 - index : index);
-  for (let from = start instanceof Uint8Array ? branch.childIndexFor(start) : 0; from < branch.count; ) {
+  for (let from = start instanceof Uint8Array ? branch.childIndexFor(start) : 0; from < branch.count;) {
     const to = Math.min(branch.count, from + reader.batchPages);
     const children = Array.from({ length: to - from }, (_, index) => child(from + index));
     const pages = (await reader.fetch(children)).map((page) => {

@@ -45,7 +45,7 @@ export async function* scrub(beginReader: () => Reader, options: ScrubOptions): 
   }
 
   async function* scrubTree(name: Uint8Array | undefined, onLeaf?: (leaf: Page) => void): AsyncGenerator<number, void> {
-    for (let from: Uint8Array | undefined = first; from !== undefined; ) {
+    for (let from: Uint8Array | undefined = first; from !== undefined;) {
       yield await inStep(async (step) => {
         const root = name === undefined ? step.root : await step.rootOf(name);
         const found: Leaves | undefined = root && (await step.leavesFrom(root, from as Uint8Array, scrubbedLeaves.max));

@@ -20,7 +20,7 @@ export async function* readMessages<Request, Response>(
   refuseUnknown(method.name, options, 'call');
   const { clock } = transport.runtime;
   const startMs = clock.monotonicMs();
-  for (let { timeoutMs } = options, renewals = 0; ; ) {
+  for (let { timeoutMs } = options, renewals = 0; ;) {
     let hasBegun = false;
     try {
       for await (const response of readStream(transport, method, request, { ...options, timeoutMs })) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toBytes } from './bytes.ts';
 import { allKeys, between, fromKey, prefix, toKeyRange } from './key-range.ts';

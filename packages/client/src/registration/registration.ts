@@ -160,7 +160,7 @@ class KeptRegistration extends Emitter implements Registration {
 
   /** Listeners run in a microtask, so that one that throws does not end the loop. */
   async #keep(first: Written): Promise<void> {
-    for (let written: Written | undefined = first; written !== undefined; ) {
+    for (let written: Written | undefined = first; written !== undefined;) {
       this.#isRegistered = true;
       const reason = await this.#loss(written);
       this.#isRegistered = false;

@@ -99,7 +99,7 @@ export async function guardPlace(
   signal: AbortSignal,
 ): Promise<boolean> {
   const context = contextOf(store);
-  for (let failures = 0; !signal.aborted && !context.closed.aborted; ) {
+  for (let failures = 0; !signal.aborted && !context.closed.aborted;) {
     try {
       if (failures === 0) return await deleted(store, key, revision, signal);
       const now = await store.kv.range(key, { ...withCurrentRevision, signal });

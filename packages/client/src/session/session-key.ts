@@ -109,7 +109,7 @@ export class SessionKey {
    */
   async endTurn(): Promise<void> {
     const { signal } = this.#session;
-    for (let failures = 0; this.#removedRevision < this.#createdRevision && !signal.aborted; ) {
+    for (let failures = 0; this.#removedRevision < this.#createdRevision && !signal.aborted;) {
       // For a caller that comes during this attempt, its error may be out of date.
       const { arrivals } = this.turns;
       try {

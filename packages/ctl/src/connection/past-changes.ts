@@ -43,7 +43,7 @@ export async function* pastChanges(
   const isSilent = reportsProgressEarly(status?.version ?? '');
   const silenceMs = isSilent ? silenceMsMin + (last - first) * silenceMsPerRevision : undefined;
   let [span, watchers] = [1, 1];
-  for (let next = first; next <= last; ) {
+  for (let next = first; next <= last;) {
     const starts = Array.from({ length: watchers }, (_, at) => next + at * span).filter((start) => start <= last);
     // No fragments: the time that etcd needs to split a response grows with the square of its events.
     const opened = starts.map((startRevision) => client.watch(keys, { startRevision, signal }));

@@ -1,13 +1,6 @@
 /** A value for Go's `encoding/json`: bytes become base64, and 64-bit integers become plain numbers. */
 export type GoJson =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | Uint8Array
-  | readonly GoJson[]
-  | { readonly [name: string]: GoJson };
+  null | boolean | number | bigint | string | Uint8Array | readonly GoJson[] | { readonly [name: string]: GoJson };
 
 const htmlEscapes: Readonly<Record<string, string>> = {
   '<': '\\u003c',

@@ -30,7 +30,7 @@ export class LineEnds {
     const bytes = Buffer.from(input.buffer, input.byteOffset, input.length);
     const parts: Uint8Array[] = [];
     let copied = 0;
-    for (let at = 0; at < bytes.length && this.#expected !== 'unknown'; ) {
+    for (let at = 0; at < bytes.length && this.#expected !== 'unknown';) {
       const skipped = Math.min(this.#bodyBytesLeft, bytes.length - at);
       this.#bodyBytesLeft -= skipped;
       at += skipped;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { StatusCode } from '../status/status-code.ts';
 import { frameMessage, joinMessage, messageBytes, readPrefixLength } from './framing.ts';

@@ -245,7 +245,7 @@ it('large messages are packed and unpacked beside the calls of others, and a str
   });
   const unpacked = (body: Buffer): Buffer[] => {
     const messages: Buffer[] = [];
-    for (let at = 0; at < body.length; ) {
+    for (let at = 0; at < body.length;) {
       const length = readPrefixLength(body, at);
       messages.push(gunzipSync(body.subarray(at + 5, at + 5 + length)));
       at += 5 + length;

@@ -2,7 +2,7 @@ import { connect } from 'node:net';
 import { Duplex } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { PutRequest } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { etcdError } from '../etcd/etcd-errors.ts';
 import type { HttpRequest } from '../http/http-message.ts';

@@ -64,7 +64,7 @@ export function fuzzOnce(seed: number): string {
 function runCut(session: FuzzCase, pieceBytes: () => number): SessionResult {
   const fuzzed = new FuzzedConnection(session, new SeededRandom(session.handlerSeed));
   const bytes = Buffer.concat(session.steps);
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const end = Math.min(bytes.length, at + pieceBytes());
     fuzzed.deliver(bytes.subarray(at, end));
     at = end;

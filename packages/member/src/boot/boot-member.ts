@@ -27,7 +27,7 @@ import { adoptDatabase, logFromDatabase } from './uneven-copy.ts';
 export async function bootMember(options: BootOptions, delegate: StateDelegate): Promise<BootedMember> {
   const boot = new Boot(options, delegate);
   try {
-    for (let found = await boot.look(); ; ) {
+    for (let found = await boot.look(); ;) {
       options.signal.throwIfAborted();
       const { action, reason } = decide(found);
       const { booted, ...changes } = await boot.actions[action](found, reason);

@@ -95,7 +95,7 @@ export class RecordSweep {
       this.#committedBytes = this.#thinnedBytes;
     }
     const end = this.#records + recordsMax;
-    for (let bytes = 0; !this.#isAtEnd && this.#records < end && bytes < sweepStepBytes.max; ) {
+    for (let bytes = 0; !this.#isAtEnd && this.#records < end && bytes < sweepStepBytes.max;) {
       const leaf = this.#leaves.at(-1);
       if (leaf === undefined) {
         const { done, value } = await this.#batches.next();
@@ -155,7 +155,7 @@ export class RecordSweep {
   async *#scan(): AsyncGenerator<readonly Leaf[], void> {
     const { database } = this.#state.backend;
     const transactionBytesMax = Math.max(transactionBytesMin, database.sizeBytes() * transactionShare);
-    for (let isCut = true; isCut; ) {
+    for (let isCut = true; isCut;) {
       using transaction = database.beginRead();
       const [recordsBefore, thinnedBefore] = [this.#records, this.#thinnedBytes];
       let readBytes = 0;

@@ -1,5 +1,5 @@
 import { SortOrder, SortTarget } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { put, range, remove } from '../testdata/requests.ts';
 import { openTestStore, written } from '../testdata/test-store.ts';

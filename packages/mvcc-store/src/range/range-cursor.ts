@@ -44,7 +44,7 @@ export class RangeCursor {
   *measure(state: StoreState, account: Account, use: SliceUse): Slices<void> {
     const { backend, index } = state;
     const { key, countOnly, limit } = this.#request;
-    for (let next = countOnly ? undefined : key; next !== undefined; ) {
+    for (let next = countOnly ? undefined : key; next !== undefined;) {
       const left = limit > 0 ? limit + 1 - this.versions : Number.POSITIVE_INFINITY;
       const fetched = backend.isSlow ? this.#fetch(state, next, account, left) : undefined;
       if (fetched) yield fetched;
@@ -52,7 +52,7 @@ export class RangeCursor {
       requireSendable(this.bytes);
       if (next !== undefined) yield* pause(use);
     }
-    for (let next: Uint8Array | undefined = key; next !== undefined; ) {
+    for (let next: Uint8Array | undefined = key; next !== undefined;) {
       const counted = index.count(next, this.#end, this.revision, looksPerRead * rangeSliceKeys.max);
       this.count += counted.keys;
       use.keys += counted.looked / looksPerRead;

@@ -262,7 +262,7 @@ it.each([false, true])('values in the file are streamed intact while pages are r
   const response = await begin(opened, everything);
   const parts: Uint8Array[] = [];
   disk.slowReads = 0;
-  for (let chunk = await settle(opened.clock, response.read()); chunk; ) {
+  for (let chunk = await settle(opened.clock, response.read()); chunk;) {
     parts.push(...chunk);
     opened.store.put(put('other', 'x'.repeat(20_000)));
     await settle(opened.clock, opened.store.backend.forceCommit());

@@ -45,7 +45,7 @@ export class ChunkWriter {
   }
 
   writeAt(offset: number, bytes: Uint8Array): void {
-    for (let from = 0; from < bytes.length; ) {
+    for (let from = 0; from < bytes.length;) {
       const start = (offset + from) % blockBytes;
       const length = Math.min(bytes.length - from, blockBytes - start);
       this.#blockAt(offset + from).set(length === bytes.length ? bytes : bytes.subarray(from, from + length), start);

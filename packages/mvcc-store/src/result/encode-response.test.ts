@@ -6,7 +6,7 @@ import {
   type ResponseOp,
   TxnResponse,
 } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   deleteRangeResponse,

@@ -43,7 +43,7 @@ export function rangeResponseParts(header: ReplyHeader, result: RangeResult): Ui
 /** The same in slices, for results that take many milliseconds. */
 export function* rangeResponseInSlices(header: ReplyHeader, result: RangeResult): Computation<Uint8Array[]> {
   const { kvs, revision, packed = new PackedVersions() } = result;
-  for (let at = 0; at < kvs.length; ) {
+  for (let at = 0; at < kvs.length;) {
     at = packed.push(kvs, at, encodedSliceBytes.max);
     yield;
   }

@@ -103,7 +103,7 @@ export class WorkSlice {
     const { index } = this.#state;
     const { entries } = index;
     const { revision } = range;
-    for (let start: Uint8Array | undefined = range.start; start !== undefined; ) {
+    for (let start: Uint8Array | undefined = range.start; start !== undefined;) {
       if (this.isOver) yield* this.pause();
       const batch: number[] = [];
       let looked = 0;
@@ -136,7 +136,7 @@ export class WorkSlice {
    */
   *measure({ start, end, revision }: KeysAt, add: (bytes: number) => boolean): Computation<void> {
     const { index } = this.#state;
-    for (let next: Uint8Array | undefined = start; next !== undefined; ) {
+    for (let next: Uint8Array | undefined = start; next !== undefined;) {
       if (this.isOver) yield* this.pause();
       const from: Uint8Array = next;
       let looked = 0;

@@ -8,7 +8,7 @@ import type { TreeIndex } from './tree-index.ts';
 const bytes = (text: string) => Buffer.from(text, 'latin1');
 
 function build(builder: IndexBuilder): TreeIndex {
-  for (const slices = builder.build(); ; ) {
+  for (const slices = builder.build(); ;) {
     const { done, value } = slices.next();
     if (done === true) return value as TreeIndex;
   }
@@ -108,7 +108,7 @@ it.each(sliceSizes)('every key has its whole history, as if it had been written 
     if (entry !== 0) index.delete(entry, 60_000, 0);
   }
   expect(index.count(new Uint8Array(0), undefined, 60_000).keys).toBe(index.live);
-  for (const slices = index.compact(70_000); slices.next().done !== true; );
+  for (const slices = index.compact(70_000); slices.next().done !== true;);
   expect(keysOf(index)).toHaveLength(index.live);
 });
 

@@ -70,7 +70,7 @@ export class IndexBuilder {
     const keys = this.#keys;
     let count = 0;
     let workLeft = indexSortEntries.max;
-    for (let at = 0, joined = 0; at < entries.length; ) {
+    for (let at = 0, joined = 0; at < entries.length;) {
       if (workLeft <= 0) {
         yield;
         workLeft = indexSortEntries.max;

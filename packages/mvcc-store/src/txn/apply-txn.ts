@@ -189,7 +189,7 @@ export function* runTxn(state: StoreState, writing: Writing, txn: DecidedTxn, re
 
 /** Reads a range as part of a write. Nothing else is written meanwhile, so it needs no pin. */
 function* readWithin(scan: RangeScan, slice: WorkSlice): Slices<RangeResult> {
-  for (let isRead = false; !isRead; ) {
+  for (let isRead = false; !isRead;) {
     if (slice.isOver) yield* slice.pause();
     yield* slice.fetch(() => scan.fetch(rangeSliceKeys.max, undefined));
     const { keysRead, bytesRead } = scan;

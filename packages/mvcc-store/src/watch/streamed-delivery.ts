@@ -102,7 +102,7 @@ export class StreamedDelivery implements StreamedEvents, Keeper {
 
   #takeParts(bytesMax: number, wholeEvents: boolean): Uint8Array[] {
     const chunk: Uint8Array[] = [];
-    for (let room = bytesMax; room > 0 && this.#parts.length > 0; ) {
+    for (let room = bytesMax; room > 0 && this.#parts.length > 0;) {
       const part = this.#parts.pop() as Uint8Array;
       const isCut = !wholeEvents && part.length > room;
       if (isCut) this.#parts.push(part.subarray(room));

@@ -50,7 +50,7 @@ it('nothing is committed while a txn deletes keys over several turns', async () 
   });
   await clock.advance(1_000);
   expect([isCommitted, backend.pendingOperations]).toEqual([false, 3]);
-  for (let step = writing.next(); !step.done; ) step = writing.next();
+  for (let step = writing.next(); !step.done;) step = writing.next();
   await settle(clock, committing);
   expect(backend.pendingOperations).toBe(0);
   expect(store.revision).toBe(12);
@@ -62,7 +62,7 @@ it('the hash of the database waits for a deletion, and names the revision that i
   expect(deletion.next().done).toBe(false);
   const hashing = store.hash();
   await clock.advance(1_000);
-  for (let step = deletion.next(); !step.done; ) step = deletion.next();
+  for (let step = deletion.next(); !step.done;) step = deletion.next();
   expect(await settle(clock, hashing)).toEqual(await settle(clock, store.hash()));
 });
 

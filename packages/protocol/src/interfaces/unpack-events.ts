@@ -6,7 +6,7 @@ import type { PackedEvents } from './watch-source.ts';
 export function unpackEvents({ parts }: PackedEvents): Uint8Array[] {
   const events: Uint8Array[] = [];
   for (const part of parts) {
-    for (let at = 0; at < part.length; ) {
+    for (let at = 0; at < part.length;) {
       // The field's tag takes one byte.
       const length = readLength(part, at + 1, part.length);
       const start = cursor.position;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { AnyMessageCodec, FieldDescriptor } from '../codec.ts';
 import { isProto2 } from './plain.ts';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readString, utf8Size, writeString } from './text.ts';
 import { varintSize } from './write-varint.ts';

@@ -85,7 +85,7 @@ async function writeBatch(
   { skipsChanged, opsMax = txnOpsMax }: WriteOptions,
   report: WriteReport,
 ): Promise<void> {
-  for (let left = batch, attempts = 0; left.length > 0; ) {
+  for (let left = batch, attempts = 0; left.length > 0;) {
     const [sent, groups] = [left, groupsOf(left, opsMax)];
     let outcome: TxnOutcome;
     try {

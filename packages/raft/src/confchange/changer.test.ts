@@ -1,5 +1,5 @@
 import { type ConfChangeSingle, ConfChangeType } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RaftError } from '../raft-error.ts';
 import { type Configuration, isJoint, toConfState } from '../tracker/configuration.ts';

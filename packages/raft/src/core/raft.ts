@@ -162,7 +162,7 @@ export class Raft implements RoleHost {
     const { log, config } = this;
     const end = log.committed + 1;
     // Compacted entries have been applied, even if that has not been reported yet.
-    for (let low = Math.max(log.applied + 1, log.firstIndex()); low < end; ) {
+    for (let low = Math.max(log.applied + 1, log.firstIndex()); low < end;) {
       const page = log.slice(low, end, config.committedBytesPerReadyMax);
       if (page.some(isConfChange)) return true;
       low += page.length;

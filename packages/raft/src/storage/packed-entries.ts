@@ -35,7 +35,7 @@ export class PackedEntries {
     const last = this.#headers.at(-1);
     if (last === undefined) this.#start = offset;
     this.#headers.push(last?.term === term && last.type === type ? last : { term, type });
-    for (let done = 0; done < data.length; ) {
+    for (let done = 0; done < data.length;) {
       const position = offset + done - this.#start;
       const number = Math.floor(position / logBlockBytes.max);
       this.#blocks[number] ??= this.#spare.pop() ?? new Uint8Array(logBlockBytes.max);
@@ -50,7 +50,7 @@ export class PackedEntries {
   copy(at: number, index: number, start: number, end: number): Entry {
     const { term, type } = this.#headers[at] as Header;
     const data = new Uint8Array(end - start);
-    for (let done = 0; done < data.length; ) {
+    for (let done = 0; done < data.length;) {
       const position = start + done - this.#start;
       const from = position % logBlockBytes.max;
       const block = this.#blocks[Math.floor(position / logBlockBytes.max)] as Uint8Array;

@@ -26,7 +26,7 @@ const argumentPattern = /([^\s=()]+)(?:=(\([^)]*\)|[^\s]*))?/y;
 export function parseTrace(text: string): TraceCase[] {
   const lines = text.split(/\r?\n/);
   const cases: TraceCase[] = [];
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const line = lines[at] ?? '';
     if (line.trim() === '' || line.startsWith('#')) {
       at++;
@@ -66,7 +66,7 @@ function parseCommand(line: string, number: number): { command: string; argument
   // A command may be followed by words and key=value pairs.
   const words: TraceArgument[] = [];
   const text = line.trim();
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     if (/\s/.test(text[at] ?? '')) {
       at++;
       continue;

@@ -59,7 +59,7 @@ async function readSnapshot(
     }
     const hash = createHash('sha256');
     const buffer = new Uint8Array(chunkBytes);
-    for (let at = 0; at < databaseBytes; ) {
+    for (let at = 0; at < databaseBytes;) {
       const count = await source.read(buffer.subarray(0, databaseBytes - at), at);
       if (count === 0) throw new SnapshotError('incomplete', `${path} was truncated while it was being read`);
       const chunk = buffer.subarray(0, count);

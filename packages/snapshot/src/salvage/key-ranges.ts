@@ -26,7 +26,7 @@ export class KeyRanges {
 
   overlaps({ from, to }: KeyRange): boolean {
     let low = 0;
-    for (let high = this.ranges.length; low < high; ) {
+    for (let high = this.ranges.length; low < high;) {
       const middle = (low + high) >>> 1;
       if ((this.ranges[middle] as KeyRange).to <= from) low = middle + 1;
       else high = middle;

@@ -7,7 +7,7 @@ import {
   scheduledCompactionKey,
   tombstoneKey,
 } from '@quorate/protocol/conventions';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { verifyDatabaseSnapshot } from '../database/copy-database.ts';
 import type { SalvageReport } from './salvage-report.ts';
@@ -100,7 +100,7 @@ async function writeMember(
       transaction.bucket('lease')?.put(revisionKey(id, 0).subarray(0, 8), Buffer.from(`lease ${id};`));
   });
   let earlier = new Uint8Array(0);
-  for (let from = 1; from < revision; ) {
+  for (let from = 1; from < revision;) {
     const to = Math.min(revision, from + 1 + random.below(40));
     earlier = new Uint8Array(disk.contents(path) ?? []);
     await commit(2 * to, (transaction) => {

@@ -152,7 +152,7 @@ export class RecordReader {
 
   /** Whether one of the sectors of this part of the window is all zeros, apart from what precedes `start`. */
   #hasLostSector(start: number, end: number): boolean {
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const next = sectorStartOf(this.#windowOffset + at) + sectorBytes - this.#windowOffset;
       if (isZero(this.bytes, at, Math.min(next, this.bytes.length))) return true;
       at = next;
@@ -185,7 +185,7 @@ export class RecordReader {
 
   /** Takes the first well-formed record at or after this position, whatever its checksum. */
   async findRecord(offset: number): Promise<boolean> {
-    for (let at = offset; at + frameBytes + alignmentBytes <= this.#fileBytes; ) {
+    for (let at = offset; at + frameBytes + alignmentBytes <= this.#fileBytes;) {
       const start = at - this.#windowOffset;
       if (start < 0 || start + frameBytes + alignmentBytes > this.bytes.length) {
         this.seek(at);

@@ -74,13 +74,13 @@ export async function metadataOf(disk: Disk, directory: string): Promise<Uint8Ar
 /** Yields the reader at each record, also of segments added meanwhile, and undefined whenever none follows yet. */
 async function* records(disk: Disk, directory: string, index: number): AsyncGenerator<RecordReader | undefined> {
   let crc: number | undefined;
-  for (let [segment] = await segmentsWith(disk, directory, index); segment !== undefined; ) {
+  for (let [segment] = await segmentsWith(disk, directory, index); segment !== undefined;) {
     const { path, sequence } = segment;
     const file = await disk.open(path, 'read');
     try {
       const chain = new Chain(crc);
       let following: SegmentPath | undefined;
-      for (let offset = 0; ; ) {
+      for (let offset = 0; ;) {
         const reader = new RecordReader(file, await file.size());
         reader.seek(offset);
         let outcome = reader.take();

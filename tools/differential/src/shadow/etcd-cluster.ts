@@ -51,7 +51,7 @@ export class EtcdCluster extends CalledCluster {
       (hasGaps(version) && mayPassGap(step, user, false)) ||
       (hasGaps(version, 'failing-range') && mayHaveFailingRange(step, user));
     let succeeded = 0;
-    for (const end = this.#drawn + count; this.#drawn < end; ) {
+    for (const end = this.#drawn + count; this.#drawn < end;) {
       const chooser = Chooser.ofRequest(seed, this.#drawn++);
       const [step, user] = [drawWrite(chooser, this.#state), chooser.oneOf(['root', 'limited'])];
       if (!mayBeUnsafe && isUnsafe(step, user)) continue;

@@ -31,7 +31,7 @@ export function isSameOutput(shown: string, printed: string): boolean {
 
 function linePattern(line: string): string {
   let pattern = '';
-  for (let at = 0; at < line.length; ) {
+  for (let at = 0; at < line.length;) {
     const rest = line.slice(at);
     const atWord = at === 0 || !/\w/.test(line[at - 1] ?? '');
     const [found, replacement] = varying

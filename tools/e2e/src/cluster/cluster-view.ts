@@ -25,7 +25,7 @@ export class ClusterView implements Disposable {
 
   /** Waits until a member reports that it leads and the others agree. */
   async leader(members: readonly MemberProcess[], msMax = 120_000): Promise<{ member: MemberProcess; term: number }> {
-    for (const endMs = performance.now() + msMax; performance.now() < endMs; ) {
+    for (const endMs = performance.now() + msMax; performance.now() < endMs;) {
       const statuses = await Promise.all(members.map((member) => this.status(member, 1000).catch(() => undefined)));
       const [first] = statuses;
       const agreed = statuses.every((status) => status && status.leader !== 0n && status.leader === first?.leader);
@@ -90,7 +90,7 @@ export class ClusterView implements Disposable {
 
   async #caughtUp(members: readonly MemberProcess[], revision: number): Promise<void> {
     for (const member of members) {
-      for (const endMs = performance.now() + 120_000; ; ) {
+      for (const endMs = performance.now() + 120_000; ;) {
         const at = (await this.status(member)).header?.revision ?? 0;
         if (at >= revision) break;
         if (performance.now() > endMs) throw new Error(`${member.name} stays at revision ${at} of ${revision}`);

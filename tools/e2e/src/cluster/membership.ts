@@ -32,7 +32,7 @@ export async function memberRow(members: readonly MemberProcess[], wanted: Membe
 
 /** Changes the membership through the first member, once the cluster counts as healthy. */
 export async function change(members: readonly MemberProcess[], words: readonly string[]): Promise<void> {
-  for (const endMs = performance.now() + changeMsMax; ; ) {
+  for (const endMs = performance.now() + changeMsMax; ;) {
     const { status, stderr } = await ask(members).run(words);
     if (status === 0) return;
     assert.match(stderr, /unhealthy cluster/, `etcdctl ${words.join(' ')}: ${stderr}`);

@@ -48,7 +48,7 @@ export function damageFile(path: string, kind: DamageKind, dice: Dice): Damage |
 /** Where the file's trailing zeros begin, such as the unused part of a log segment. */
 function usedBytes(file: number, size: number): number {
   const piece = Buffer.alloc(1024 * 1024);
-  for (let end = size; end > 0; ) {
+  for (let end = size; end > 0;) {
     const from = Math.max(0, end - piece.length);
     const count = readSync(file, piece, 0, end - from, from);
     for (let at = count - 1; at >= 0; at--) if (piece[at] !== 0) return from + at + 1;

@@ -81,7 +81,7 @@ export class RecordedClients implements AsyncDisposable {
 
   async #run(number: number): Promise<void> {
     const { random } = this.#options;
-    for (let at = number; !this.#isStopped; ) {
+    for (let at = number; !this.#isStopped;) {
       const connection = this.#connections[at % this.#connections.length] as HistoryConnection;
       const isAnswered = await this.#observe(connection);
       if (!isAnswered) at++;

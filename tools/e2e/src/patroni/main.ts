@@ -42,7 +42,7 @@ async function started(databases: readonly Database[], cluster: Cluster): Promis
 /** Resolves once the databases accept several writes in a row. */
 async function writable(databases: readonly Database[]): Promise<void> {
   const giveUpMs = performance.now() + writableMsMax;
-  for (let inARow = 0; inARow < writesInARow; ) {
+  for (let inARow = 0; inARow < writesInARow;) {
     try {
       await execute(databases, programs, 'insert into written default values');
       inARow++;

@@ -83,7 +83,7 @@ export async function tryRaftCounter(project: EmptyProject): Promise<void> {
     for (let time = 0; time < times; time++) await first.ask('POST', `visitor-${++count}`);
   };
   const crashAndRecover = async () => {
-    for (const endMs = performance.now() + patience.timeout; victim.isRunning && performance.now() < endMs; ) {
+    for (const endMs = performance.now() + patience.timeout; victim.isRunning && performance.now() < endMs;) {
       await countOn(1);
     }
     expect(victim.wasKilled).toBe(true);

@@ -68,7 +68,7 @@ function offersIn(record: Buffer): Findings {
   };
   const [, suites] = [field(1), field(2), field(1)];
   const extensions = new Map<number, Buffer>();
-  for (position += 2; position < record.length; ) {
+  for (position += 2; position < record.length;) {
     const type = record.readUInt16BE(position);
     position += 2;
     extensions.set(type, field(2));

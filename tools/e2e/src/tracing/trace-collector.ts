@@ -1,4 +1,5 @@
 import { Server, ServerCredentials } from '@grpc/grpc-js';
+// Later releases of this package lack the generated decoder.
 import definitions from '@opentelemetry/otlp-transformer/build/src/generated/root.js';
 
 /** A received span, with the values that tests need in plain form. */

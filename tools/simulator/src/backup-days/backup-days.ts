@@ -121,7 +121,7 @@ export class BackupDays {
     const { random, target } = world;
     // Each spell has some kinds of faults only, so that rare ones get a chance to matter.
     const kinds = Object.keys(this.#faults).filter(() => random.oneIn(2));
-    for (const endMs = world.nowMs + forMs; world.nowMs < endMs; ) {
+    for (const endMs = world.nowMs + forMs; world.nowMs < endMs;) {
       if (kinds.length > 0 && random.oneIn(2)) {
         const kind = world.pick(kinds);
         world.count(kind);
@@ -167,7 +167,7 @@ export class BackupDays {
   /** Lets time pass, with pauses of up to `pauseMsMax` between requests, and a compaction in each period. */
   async #pass(forMs: number, pauseMsMax: number): Promise<void> {
     const world = this.#world;
-    for (const endMs = world.nowMs + forMs; world.nowMs < endMs; ) {
+    for (const endMs = world.nowMs + forMs; world.nowMs < endMs;) {
       const period = Math.floor(world.nowMs / periodMs);
       if (!world.target.isHealthy) this.#troubledMs = world.nowMs;
       await world.clock.advance(Math.min(endMs - world.nowMs, world.random.below(pauseMsMax)));

@@ -52,7 +52,7 @@ async function runScenarios(): Promise<void> {
   for (const mutant of names.length > 0 ? chosen : mutants) {
     const found: string[] = [];
     const untilMs = performance.now() + 1000 * Number(seconds);
-    for (let from = Number(seed); found.length < Number(count ?? 1) && performance.now() < untilMs; ) {
+    for (let from = Number(seed); found.length < Number(count ?? 1) && performance.now() < untilMs;) {
       const kill = await runMutant(mutant, from, ['--budget', `${Math.ceil((untilMs - performance.now()) / 1000)}s`]);
       if (!kill) break;
       found.push(`seed ${kill.seed}: ${kill.promise}`);

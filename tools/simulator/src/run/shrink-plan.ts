@@ -20,7 +20,7 @@ export async function shrinkPlan(
   let best = failing;
   let faults = failing.plan.map(({ number }) => number);
   let attempts = 0;
-  for (let isSmaller = true; isSmaller && !isTimeUp(); ) {
+  for (let isSmaller = true; isSmaller && !isTimeUp();) {
     isSmaller = false;
     for (const number of [...faults].reverse()) {
       if (isTimeUp()) break;

@@ -91,7 +91,7 @@ export class OwnLease {
     const { keepAlives, upstream } = this.#options;
     const signal = AbortSignal.any([this.#stopping.signal, this.#current.signal]);
     const isKept = () => !signal.aborted && this.id !== undefined;
-    for (let failures = 0; isKept(); ) {
+    for (let failures = 0; isKept();) {
       const dueInMs = this.#times.dueMs - this.#clock.monotonicMs();
       await pause(failures === 0 ? dueInMs : backoffMs(failures, upstream.runtime.random), signal, this.#clock);
       if (!isKept()) break;

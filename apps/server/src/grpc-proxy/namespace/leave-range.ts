@@ -28,7 +28,7 @@ export function* leaveRange(response: Uint8Array, prefixBytes: number): Computat
   const out = Buffer.allocUnsafe(response.length);
   let written = 0;
   let sliceEnd = sliceBytes.max;
-  for (let position = 0; position < response.length; ) {
+  for (let position = 0; position < response.length;) {
     if (position >= sliceEnd) {
       yield;
       sliceEnd = position + sliceBytes.max;
@@ -49,7 +49,7 @@ export function* leaveRange(response: Uint8Array, prefixBytes: number): Computat
 }
 
 function writePair(pair: Uint8Array, prefixBytes: number, out: Uint8Array, offset: number): number {
-  for (let position = 0; position < pair.length; ) {
+  for (let position = 0; position < pair.length;) {
     const start = position;
     const tag = readTag(pair, position, pair.length);
     position = cursor.position;

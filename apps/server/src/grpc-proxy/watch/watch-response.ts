@@ -18,7 +18,7 @@ export interface WatchReply {
 export function readWatchResponse(bytes: Uint8Array): WatchReply {
   const events: Uint8Array[] = [];
   const others: Uint8Array[] = [];
-  for (let position = 0; position < bytes.length; ) {
+  for (let position = 0; position < bytes.length;) {
     const start = position;
     const tag = readTag(bytes, position, bytes.length);
     position = cursor.position;
@@ -46,7 +46,7 @@ function revisionOf(event: Uint8Array): number {
 
 /** Returns the position of a field's content; -1 if the message does not have the field. */
 function findField(bytes: Uint8Array, start: number, end: number, wanted: number): number {
-  for (let position = start; position < end; ) {
+  for (let position = start; position < end;) {
     const tag = readTag(bytes, position, end);
     position = cursor.position;
     if (tag === wanted) return position;

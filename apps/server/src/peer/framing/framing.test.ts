@@ -1,5 +1,5 @@
 import { Entry, MessageType, RaftMessage } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppendStreamDecoder, AppendStreamEncoder } from './append-stream.ts';
 import { FramingError } from './length-prefix.ts';

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { VirtualClock } from '@quorate/ports/simulated';
 import { LeaseKeepAliveRequest, MessageType, RaftMessage } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { heartbeat } from '../testdata/messages.ts';
 import { strangerBytesMax, TestPeer, testClusterId, until } from '../testdata/test-peer.ts';

@@ -25,7 +25,7 @@ function describeEntry(entry: LevelEntry): string {
 
 async function listAll(query: LevelQuery): Promise<string[]> {
   const found: string[] = [];
-  for (let from: Bytes | undefined = query.from; from !== undefined; ) {
+  for (let from: Bytes | undefined = query.from; from !== undefined;) {
     const page = await listLevel({ ...query, from }, new AbortController().signal);
     found.push(...page.entries.map(describeEntry));
     from = page.next;

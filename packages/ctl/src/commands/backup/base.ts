@@ -34,7 +34,7 @@ export function takeBaseBackup(context: CommandContext): Promise<void> {
     const { timeline } = before;
     const request = await requestBase(target, timeline, Date.now());
     io.stderr.write('Waiting for the writer, which polls for requests every 15 seconds\n');
-    for (let [parts, partMs] = [before.unfinished.length, performance.now()]; !io.interrupted.aborted; ) {
+    for (let [parts, partMs] = [before.unfinished.length, performance.now()]; !io.interrupted.aborted;) {
       await setTimeout(listEveryMs);
       const now = (await readCatalogs(target, timeline.clusterId)).find((each) => each.timeline.id === timeline.id);
       const base = now?.copies.findLast(({ runMs }) => runMs >= newestKnown(before).runMs);
@@ -73,7 +73,7 @@ async function makeDefault(
   const request = await requestDefault(target, timeline, Date.now());
   io.stderr.write('Waiting for the writer, which polls for requests every 15 seconds\n');
   try {
-    for (let [parts, partMs] = [0, performance.now()]; performance.now() - partMs <= silentMsMax; ) {
+    for (let [parts, partMs] = [0, performance.now()]; performance.now() - partMs <= silentMsMax;) {
       await setTimeout(listEveryMs);
       if (io.interrupted.aborted) throw new CtlError(exitCode.error, 'interrupted');
       const catalogs = await readCatalogs(target, timeline.clusterId);

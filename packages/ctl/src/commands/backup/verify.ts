@@ -74,7 +74,7 @@ export function verifyBackup(context: CommandContext): Promise<void> {
  */
 async function verify(verification: Verification): Promise<number> {
   const { context, place, client } = verification;
-  for (let earlier: { stored: Stored; differences: readonly string[] } | undefined; ; ) {
+  for (let earlier: { stored: Stored; differences: readonly string[] } | undefined; ;) {
     const before = await stateOfCluster(client);
     const { stored, state, difference } = await firstEqual(
       verification,

@@ -49,7 +49,7 @@ async function editText(
   encode: EditableValue['encode'],
 ): Promise<Uint8Array | undefined> {
   let note = '';
-  for (let last = text; ; ) {
+  for (let last = text; ;) {
     await writeFile(file, note === '' ? text : withNote(last, note), { mode: 0o600 });
     await runEditor(io, file);
     const lines = (await savedText(file, text)).split('\n').filter((line) => note === '' || line !== commentOf(note));

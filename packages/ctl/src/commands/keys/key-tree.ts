@@ -13,7 +13,7 @@ export function keyTree(names: readonly string[], separator: string): KeyTree {
   const root = emptyTree();
   for (const name of names) {
     let node = root;
-    for (let start = 0; start < name.length; ) {
+    for (let start = 0; start < name.length;) {
       const at = name.indexOf(separator, start + 1);
       const end = at < 0 ? name.length : at + separator.length;
       const part = name.slice(start, end);

@@ -22,7 +22,7 @@ export async function versionsSinceCreation(
   const versions: KeyValue[] = [];
   const result = (isComplete: boolean) => ({ versions: versions.reverse(), isComplete });
   try {
-    for (let revision = 0; versions.length < limit; ) {
+    for (let revision = 0; versions.length < limit;) {
       const found = await client.kv.get(key, { revision, signal });
       // The store is empty at revision 1.
       if (found === undefined) return result(revision === 1);

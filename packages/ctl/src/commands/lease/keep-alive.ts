@@ -33,13 +33,13 @@ export async function keepAlive(context: CommandContext): Promise<void> {
     await print(context, keepAlivePrintout(first));
     return;
   }
-  for (let reply: LeaseKeepAliveResponse | undefined = first; reply !== undefined && reply.ttl > 0; ) {
+  for (let reply: LeaseKeepAliveResponse | undefined = first; reply !== undefined && reply.ttl > 0;) {
     await print(context, keepAlivePrintout(reply));
     const lifeMs = reply.ttl * millisecondsPerSecond;
     const endsMs = performance.now() + lifeMs;
     await pause(io, lifeMs / renewalsPerTtl);
     // The member may be restarting, so try until the lease must have expired.
-    for (reply = undefined; reply === undefined && performance.now() < endsMs; ) {
+    for (reply = undefined; reply === undefined && performance.now() < endsMs;) {
       try {
         reply = await renew(Math.max(endsMs - performance.now(), 1));
       } catch (error) {

@@ -16,7 +16,7 @@ export async function leasePrune(context: CommandContext): Promise<number> {
   let [leases, hasFailed] = [0, false];
   for (const endpoint of await chosenEndpoints(cluster, true)) {
     try {
-      for (let more = true; more; ) {
+      for (let more = true; more;) {
         const response = await cluster.write(RevokeEmptyLeases, request, { endpoint });
         leases += response.leases;
         more = response.more;

@@ -126,7 +126,7 @@ export class Follower {
   /** Compares the revisions since the last call, unless they are compacted. */
   async #compareNewRecords(to: number): Promise<Difference | undefined> {
     const { state } = this.#own;
-    for (let from = revisionKey(this.#revision + 1, 0); mainOf(from) <= to; ) {
+    for (let from = revisionKey(this.#revision + 1, 0); mainOf(from) <= to;) {
       const { value } = await readEtcd(this.#run, (etcd, position, share) => {
         const compacted = Math.max(position.compacted, state.store.compactRevision);
         const skipped = Math.max(0, Math.min(compacted, to) + 1 - mainOf(from));
@@ -178,7 +178,7 @@ export class Follower {
   /** A few rows at a time, each at the entry where etcd's database then stands. */
   async #compareTables(): Promise<void> {
     for (const table of tableNames) {
-      for (let from: Uint8Array | undefined = new Uint8Array(0); from; ) from = await this.#compareRows(table, from);
+      for (let from: Uint8Array | undefined = new Uint8Array(0); from;) from = await this.#compareRows(table, from);
     }
     if (!this.#skipsMembers) await this.#requireSame(readMembers, (stored) => this.#compareMembers(stored));
     this.#tablesDueMs = performance.now() + tablesMs;

@@ -95,7 +95,7 @@ async function showLive(
   if (keyboard.isTTY) keyboard.on('data', onKeys).setRawMode?.(true);
   stdout.write('\x1b[?1049h\x1b[?25l');
   try {
-    for (let sample = first; !ended.aborted; ) {
+    for (let sample = first; !ended.aborted;) {
       const lines = topLines(sample, { columns: stdout.columns, rows: stdout.rows ?? rowsDefault });
       stdout.write(`\x1b[H\x1b[J${lines.map(({ text, style }) => `${styles[style]}${text}\x1b[m`).join('\r\n')}`);
       await setTimeout(Math.min(intervalMs, hostTimerMsMax), undefined, { signal: ended });

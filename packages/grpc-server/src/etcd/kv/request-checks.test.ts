@@ -1,5 +1,5 @@
 import { DeleteRangeRequest, PutRequest, RangeRequest, type RequestOp, TxnRequest } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { StatusCode } from '../../status/status-code.ts';
 import { KeyRanges } from './key-ranges.ts';

@@ -98,7 +98,7 @@ export function splitEvents(parts: readonly Uint8Array[], bytesMax: number): Uin
   let size = 0;
   for (const part of parts) {
     let start = 0;
-    for (let at = 0; at < part.length && size + part.length - start >= bytesMax; ) {
+    for (let at = 0; at < part.length && size + part.length - start >= bytesMax;) {
       // The field's tag takes one byte.
       const end = readLength(part, at + 1, part.length) + cursor.position;
       if (size + at > start && size + end - start >= bytesMax) {

@@ -11,7 +11,7 @@ async function setUp(priorities = [0, 0, 0]) {
   /** Writes a few times a second; returns the number of elections in that time. */
   const writeFor = async (seconds: number) => {
     const { term } = first.member;
-    for (const untilMs = cluster.clock.monotonicMs() + seconds * 1000; cluster.clock.monotonicMs() < untilMs; ) {
+    for (const untilMs = cluster.clock.monotonicMs() + seconds * 1000; cluster.clock.monotonicMs() < untilMs;) {
       await first.put('a', '1');
       await cluster.clock.advance(400);
     }

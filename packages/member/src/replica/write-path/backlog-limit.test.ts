@@ -15,7 +15,7 @@ function waitUnderOverload(diskBytesPerMs: number): number {
   for (let nowMs = 0; nowMs < 200_000; nowMs += 10) {
     if (heldBytes < limit.bytes) queue.push({ atMs: nowMs, bytes: limit.bytes - heldBytes });
     heldBytes = Math.max(heldBytes, limit.bytes);
-    for (let left = diskBytesPerMs * 10; left > 0 && queue[0]; ) {
+    for (let left = diskBytesPerMs * 10; left > 0 && queue[0];) {
       const [first] = queue;
       const bytes = Math.min(left, first.bytes);
       first.bytes -= bytes;

@@ -139,7 +139,7 @@ function encodeSender({ name, revision }: Caller): Uint8Array {
  * both are 0 if there is no id.
  */
 export function findRequestId(data: Uint8Array): void {
-  for (let position = 0, end = data.length; position < end; ) {
+  for (let position = 0, end = data.length; position < end;) {
     const tag = readTag(data, position, end);
     position = cursor.position;
     if (tag === headerTag) {
@@ -213,7 +213,7 @@ function unwrapDeepTxn(data: Uint8Array): UnwrappedRequest {
   let request: TxnRequest | undefined;
   let header: RequestHeader | undefined;
   try {
-    for (let end = 0; end < data.length; ) {
+    for (let end = 0; end < data.length;) {
       const tag = readTag(data, end, data.length);
       const length = readLength(data, cursor.position, data.length);
       const start = cursor.position;

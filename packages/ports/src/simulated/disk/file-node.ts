@@ -41,7 +41,7 @@ export class FileNode {
 
   read(target: Uint8Array, position: number): number {
     const count = Math.max(0, Math.min(target.length, this.size - position));
-    for (let done = 0; done < count; ) {
+    for (let done = 0; done < count;) {
       const at = position + done;
       const within = at % pageBytes;
       const take = Math.min(count - done, pageBytes - within);
@@ -54,7 +54,7 @@ export class FileNode {
   }
 
   write(source: Uint8Array, position: number): void {
-    for (let done = 0; done < source.length; ) {
+    for (let done = 0; done < source.length;) {
       const at = position + done;
       const take = Math.min(source.length - done, pageBytes - (at % pageBytes));
       this.#writeInPage(at, source.subarray(done, done + take));

@@ -1,5 +1,5 @@
 import { Permission } from '@quorate/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isPermissionRange, KeyRanges } from './key-ranges.ts';
 

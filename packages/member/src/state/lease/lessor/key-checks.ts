@@ -39,7 +39,7 @@ export class KeyChecks {
     }
     const { chunks, keys } = unchecked;
     // One permission usually covers all keys, so it tries as many chunks at once as it can.
-    for (let count = chunks.length; ; ) {
+    for (let count = chunks.length; ;) {
       for (let key = keys.at(-1); key !== undefined; key = keys.at(-1)) {
         if (this.#keys.has(key)) yield key;
         keys.pop();
