@@ -1,15 +1,15 @@
 module kubernetes
 
-go 1.26.0
+go 1.27
 
 require (
-	github.com/google/pprof v0.0.0-20261118010117-084b33a85f63
-	go.etcd.io/bbolt v1.5.0
+	github.com/google/pprof v0.0.0-20261213200306-ca7c90aa472b
+	go.etcd.io/bbolt v1.5.1
 	go.etcd.io/etcd/api/v3 v3.7.4
 	go.etcd.io/etcd/client/v3 v3.7.4
-	go.uber.org/zap v1.27.1
-	golang.org/x/sys v0.49.0
-	google.golang.org/protobuf v1.36.11
+	go.uber.org/zap v1.28.0
+	golang.org/x/sys v0.51.0
+	google.golang.org/protobuf v1.36.12
 	quorate.dev/launch v0.0.0
 )
 

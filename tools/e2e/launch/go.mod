@@ -1,3 +1,3 @@
 module quorate.dev/launch
 
-go 1.24
+go 1.27
