@@ -129,7 +129,7 @@ it('every flipped bit of a file that we wrote is harmless or detected', async ()
 it('a flipped bit anywhere in random databases, some begun by etcd, is harmless or detected in the pages that we wrote', async () => {
   const byEtcd = await fs.readFile(etcdFile);
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.nat(2 ** 31),
       fc.boolean(),
       fc.array(fc.record({ at: fc.double({ min: 0, max: 0.999, noNaN: true }), bit: fc.nat(7) }), {

@@ -30,8 +30,8 @@ it('of nothing is the seed', () => {
   expect(crc32c(new Uint8Array(0), 0xdeadbeef)).toBe(0xdeadbeef);
 });
 
-it('goes on from any point, and reads only the range it is given', () => {
-  fc.assert(
+it('goes on from any point, and reads only the range it is given', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat(300), (bytes, cut) => {
       const at = Math.min(cut, bytes.length);
       expect(crc32c(bytes, crc32c(bytes, 0, 0, at), at)).toBe(crc32c(bytes));
@@ -59,8 +59,8 @@ it('refuses a range outside the bytes', () => {
   expect(() => crc32c(new Uint8Array(4), 0, 3, 2)).toThrow(RangeError);
 });
 
-it('folded data has the checksum of the definition, and that of zlib, at every length', () => {
-  const bytes = Uint8Array.from(fc.sample(fc.nat(255), { seed: 1, numRuns: 18_000 }));
+it('folded data has the checksum of the definition, and that of zlib, at every length', async () => {
+  const bytes = Uint8Array.from(await fc.sample(fc.nat(255), { seed: 1, numRuns: 18_000 }));
   const compiled = compileCrc32();
   for (let end = 3; end < bytes.length; end += end < 1_300 ? 1 : 97) {
     const seed = Math.imul(end, 0x9e3779b1) >>> 0;

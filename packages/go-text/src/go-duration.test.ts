@@ -51,8 +51,8 @@ describe('Go durations', () => {
     expect(formatGoDuration(ms)).toBe(text);
   });
 
-  it('reads what it writes, to the nanosecond', () => {
-    fc.assert(
+  it('reads what it writes, to the nanosecond', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -(2 ** 50), max: 2 ** 50 }), (nanoseconds) => {
         expect(Math.round((parseGoDuration(formatGoDuration(nanoseconds / 1e6)) ?? Number.NaN) * 1e6)).toBe(
           nanoseconds,

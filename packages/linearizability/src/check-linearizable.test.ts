@@ -161,7 +161,7 @@ function answered(
   return { response: { succeeded, before }, after };
 }
 
-it('agrees with trying every order, on small histories with right and with wrong answers', () => {
+it('agrees with trying every order, on small histories with right and with wrong answers', async () => {
   const event = fc.record({
     request,
     span: fc.integer({ min: 1, max: 30 }),
@@ -170,7 +170,7 @@ it('agrees with trying every order, on small histories with right and with wrong
     wrong: fc.integer({ min: 0, max: 5 }),
   });
   const verdicts = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(event, { maxLength: 6 }), (events) => {
       let state = keyValueModel.initial;
       let clock = 0;

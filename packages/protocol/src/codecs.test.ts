@@ -19,8 +19,8 @@ it('there is a codec for every message of the .proto files', () => {
 describe.each([...everyCodec])('%s', (typeName, codec) => {
   const type = reflection.lookupType(typeName);
 
-  it('is written byte for byte as protobufjs writes it, and read back by both', () => {
-    fc.assert(
+  it('is written byte for byte as protobufjs writes it, and read back by both', async () => {
+    await fc.assert(
       fc.property(arbitraryMessage(codec), (message) => {
         const bytes = codec.encode(message);
         const plain = plainMessage(codec, message);

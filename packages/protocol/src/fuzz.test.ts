@@ -39,15 +39,15 @@ const mutation = fc.array(
 );
 
 describe.each([...everyCodec])('%s', (_, codec) => {
-  it('is decoded from any bytes, or rejected with a DecodeError', () => {
-    fc.assert(
+  it('is decoded from any bytes, or rejected with a DecodeError', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => decodesAlike(codec, bytes)),
       { numRuns: 60 },
     );
   });
 
-  it('is decoded from damaged bytes, or rejected with a DecodeError', () => {
-    fc.assert(
+  it('is decoded from damaged bytes, or rejected with a DecodeError', async () => {
+    await fc.assert(
       fc.property(arbitraryMessage(codec), mutation, (message, changes) => {
         const damaged = [...codec.encode(message)];
         for (const { at, remove, insert } of changes) damaged.splice(at % (damaged.length + 1), remove, ...insert);
@@ -57,8 +57,8 @@ describe.each([...everyCodec])('%s', (_, codec) => {
     );
   });
 
-  it('cut off anywhere is a shorter message or a DecodeError', () => {
-    fc.assert(
+  it('cut off anywhere is a shorter message or a DecodeError', async () => {
+    await fc.assert(
       fc.property(arbitraryMessage(codec, 2), fc.nat(), (message, at) => {
         const bytes = codec.encode(message);
         decodesAlike(codec, bytes.subarray(0, at % (bytes.length + 1)));

@@ -9,9 +9,9 @@ it('the end of a prefix is the next key that does not begin with it', () => {
   expect([...prefixEnd(Buffer.from('ab'))]).toEqual([0x61, 0x63]);
 });
 
-it('keys with the prefix are below its end, others are not between', () => {
+it('keys with the prefix are below its end, others are not between', async () => {
   const bytes = fc.uint8Array({ maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 1, maxLength: 4 }), bytes, (prefix, other) => {
       const end = prefixEnd(prefix);
       const isUnbounded = isOpenEnd(end);
@@ -22,9 +22,9 @@ it('keys with the prefix are below its end, others are not between', () => {
   );
 });
 
-it('keys are ordered by their bytes, and a key comes before those that begin with it', () => {
+it('keys are ordered by their bytes, and a key comes before those that begin with it', async () => {
   const bytes = fc.uint8Array({ maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, bytes, (one, other) => {
       expect(Math.sign(compareBytes(one, other))).toBe(Buffer.compare(one, other));
     }),

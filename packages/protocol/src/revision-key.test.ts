@@ -10,8 +10,8 @@ it('keys are those of etcd', () => {
   expect(hex(tombstoneKey(0x1_0203_0405, 7))).toBe('00000001020304055f000000000000000774');
 });
 
-it('what is written is read again, up to the largest revision', () => {
-  fc.assert(
+it('what is written is read again, up to the largest revision', async () => {
+  await fc.assert(
     fc.property(number, number, (main, sub) => {
       for (const key of [revisionKey(main, sub), tombstoneKey(main, sub)]) {
         expect(isRevisionKey(key)).toBe(true);
@@ -22,8 +22,8 @@ it('what is written is read again, up to the largest revision', () => {
   );
 });
 
-it('the order of the bytes is the order of the revisions', () => {
-  fc.assert(
+it('the order of the bytes is the order of the revisions', async () => {
+  await fc.assert(
     fc.property(number, number, number, number, (main, sub, otherMain, otherSub) => {
       const order = Math.sign(main - otherMain) || Math.sign(sub - otherSub);
       expect(Buffer.compare(revisionKey(main, sub), revisionKey(otherMain, otherSub))).toBe(order);

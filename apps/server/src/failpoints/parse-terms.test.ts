@@ -53,7 +53,7 @@ describe('terms', () => {
     expect(() => parseTerms(text)).toThrow(TermError);
   });
 
-  it('accept or reject any text, and never fail otherwise', () => {
+  it('accept or reject any text, and never fail otherwise', async () => {
     const piece = fc.constantFrom(
       'panic',
       'sleep',
@@ -70,7 +70,7 @@ describe('terms', () => {
       '\\',
       '10s',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 12 }), (pieces) => {
         try {
           expect(parseTerms(pieces.join('')).length).toBeGreaterThan(0);

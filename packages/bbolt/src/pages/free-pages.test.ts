@@ -45,9 +45,9 @@ it('freeing a page twice is a broken invariant', () => {
   expect(() => withFree(5, 5)).toThrow('page 5 is freed once');
 });
 
-it('a bitmap finds the first run as a search page by page does', () => {
+it('a bitmap finds the first run as a search page by page does', async () => {
   const ids = fc.uniqueArray(fc.integer({ min: 2, max: 200 }), { maxLength: 180 });
-  fc.assert(
+  await fc.assert(
     fc.property(ids, fc.integer({ min: 1, max: 6 }), fc.integer({ min: 2, max: 200 }), (members, span, from) => {
       const bitmap = new PageBitmap();
       for (const id of members) {

@@ -60,12 +60,12 @@ it('a cursor goes on from its key when the tree changes around it', () => {
   expect(toText(cursor.key)).toBe(keyOf(99));
 });
 
-it('moves agree with a sorted list after random changes', () => {
+it('moves agree with a sorted list after random changes', async () => {
   const step = fc.tuple(
     fc.constantFrom('put', 'delete', 'next', 'prev', 'seek', 'first', 'last'),
     fc.integer({ min: 0, max: 400 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
       const bucket = bucketOf(200);
       const keys = new Set(Array.from({ length: 200 }, (_, index) => keyOf(index)));

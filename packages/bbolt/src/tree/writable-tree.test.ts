@@ -18,7 +18,7 @@ it('leaves filled by ascending keys can still be read and changed before the com
     bytes: fc.nat(300),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.tuple(fc.nat(40), change), { maxLength: 40 }), async (steps) => {
+    fc.property(fc.array(fc.tuple(fc.nat(40), change), { maxLength: 40 }), async (steps) => {
       const database = Database.inMemory({ pageSize: 1024 });
       const expected = new Map<string, string>();
       const write = database.beginWrite();

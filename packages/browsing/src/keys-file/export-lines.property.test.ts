@@ -18,8 +18,8 @@ const entries = fc.uniqueArray(fc.record({ key: bytes.filter(({ length }) => len
   selector: ({ key }) => key.join(),
 });
 
-it.each(['json', 'csv'] as const)('what is exported as %s is imported as it was', (format) => {
-  fc.assert(
+it.each(['json', 'csv'] as const)('what is exported as %s is imported as it was', async (format) => {
+  await fc.assert(
     fc.property(entries, (all) => {
       const parts = [all.slice(0, 2), all.slice(2)].map((part) => linesOf(part, format));
       expect(readEntries(Buffer.from(fileStart(format) + parts.join('')))).toEqual(all);
@@ -28,13 +28,13 @@ it.each(['json', 'csv'] as const)('what is exported as %s is imported as it was'
   );
 });
 
-it.each([';', '\t', ','])('no cell is a formula where %j separates cells', (delimiter) => {
+it.each([';', '\t', ','])('no cell is a formula where %j separates cells', async (delimiter) => {
   const cellsOf = (all: Parameters<typeof linesOf>[0]) =>
     Papa.parse<string[]>(linesOf(all, 'csv'), { delimiter }).data.flat();
   const examples = ['a;=1+1;', 'a\t=1+1\t', 'a\r\n@A1', 'a;"=1+1";', '=1+1'].map((value): [Pair[]] => [
     [{ key: Uint8Array.of(107), value: new TextEncoder().encode(value), lease: 0n }],
   ]);
-  fc.assert(
+  await fc.assert(
     fc.property(entries, (all) => {
       expect(cellsOf(all).filter((cell) => /^[=+\-@]/.test(cell))).toEqual([]);
     }),

@@ -18,9 +18,9 @@ describe('the end of a prefix', () => {
     expect(key.toString()).toBe('jobs/');
   });
 
-  it('is the first key after all that begin with the prefix', () => {
+  it('is the first key after all that begin with the prefix', async () => {
     const key = fc.uint8Array({ minLength: 1, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(key, key, (start, candidate) => {
         const begins = start.every((byte, index) => candidate[index] === byte);
         expect(contains(prefix(start), candidate)).toBe(begins);

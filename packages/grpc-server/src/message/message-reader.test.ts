@@ -13,23 +13,27 @@ it('a framed message has its flag, its length and its parts in order', () => {
   expect(readPrefixLength(Uint8Array.of(0, 0xff, 0, 0, 1), 0)).toBe(0xff000001);
 });
 
-it('messages come out whole and in order however the stream is cut', () => {
+it('messages come out whole and in order however the stream is cut', async () => {
   const messages = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 12 });
-  fc.assert(
-    fc.property(messages, fc.infiniteStream(fc.integer({ min: 1, max: 30 })), (sent, cuts) => {
-      const wire = Buffer.concat(sent.map((message) => frameMessage(message)));
-      const reader = new MessageReader(new ReceiveBuffer(), 40);
-      const received: Uint8Array[] = [];
-      let at = 0;
-      while (at < wire.length) {
-        const length = cuts.next().value as number;
-        reader.push(wire.subarray(at, at + length));
-        at += length;
-        for (let next = reader.next(); next !== undefined; next = reader.next()) received.push(next.bytes);
-      }
-      expect(received.map((bytes) => [...bytes])).toEqual(sent.map((bytes) => [...bytes]));
-      expect(reader.pendingBytes).toBe(0);
-    }),
+  await fc.assert(
+    fc.property(
+      messages,
+      fc.iterator(fc.integer({ min: 1, max: 30 }), { minLength: Number.POSITIVE_INFINITY }),
+      (sent, cuts) => {
+        const wire = Buffer.concat(sent.map((message) => frameMessage(message)));
+        const reader = new MessageReader(new ReceiveBuffer(), 40);
+        const received: Uint8Array[] = [];
+        let at = 0;
+        while (at < wire.length) {
+          const length = cuts.next().value as number;
+          reader.push(wire.subarray(at, at + length));
+          at += length;
+          for (let next = reader.next(); next !== undefined; next = reader.next()) received.push(next.bytes);
+        }
+        expect(received.map((bytes) => [...bytes])).toEqual(sent.map((bytes) => [...bytes]));
+        expect(reader.pendingBytes).toBe(0);
+      },
+    ),
   );
 });
 

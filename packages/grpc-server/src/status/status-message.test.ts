@@ -14,8 +14,8 @@ it('a malformed escape is kept as is', () => {
   expect(decodeStatusMessage('a%20b%C3%A9')).toBe('a bé');
 });
 
-it('every text is decoded as it was encoded', () => {
-  fc.assert(
+it('every text is decoded as it was encoded', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), (text) => {
       const encoded = encodeStatusMessage(text);
       expect(encoded).toMatch(/^[\x20-\x7e]*$/);

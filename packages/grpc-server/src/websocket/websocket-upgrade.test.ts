@@ -100,9 +100,9 @@ it('a client that reads no answers to its pings has to wait', async () => {
   socket.destroy();
 });
 
-it('frames are read correctly however they are split', () => {
+it('frames are read correctly however they are split', async () => {
   const payloads = fc.array(fc.uint8Array({ maxLength: 300 }), { maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(payloads, fc.integer({ min: 1, max: 50 }), (sent, size) => {
       const wire = Buffer.concat(sent.map((payload) => clientFrame(Opcode.Binary, payload)));
       const reader = new WebSocketFrameReader(new ReceiveBuffer(), 300);

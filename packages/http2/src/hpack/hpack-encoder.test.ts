@@ -16,12 +16,12 @@ const fieldArbitrary: fc.Arbitrary<HeaderField> = fc.tuple(
   ),
 );
 
-it('a decoder reads back every list, whatever table sizes come between', () => {
+it('a decoder reads back every list, whatever table sizes come between', async () => {
   const step = fc.record({
     fields: fc.array(fieldArbitrary, { maxLength: 12 }),
     tableBytes: fc.option(fc.constantFrom([0], [64], [4096], [100_000], [0, 4096], [4096, 64]), { nil: undefined }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
       const encoder = new HpackEncoder();
       const decoder = new HpackDecoder(2 ** 20);

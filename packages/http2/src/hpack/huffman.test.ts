@@ -37,8 +37,8 @@ it('is a complete code: no bits are wasted and none are ambiguous', () => {
   expect(sum).toBe(1);
 });
 
-it('gives back every string of bytes', () => {
-  fc.assert(
+it('gives back every string of bytes', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       const text = Buffer.from(bytes).toString('latin1');
       expect(decode(encode(text))).toBe(text);
@@ -46,8 +46,8 @@ it('gives back every string of bytes', () => {
   );
 });
 
-it('decodes only what an encoder can have written', () => {
-  fc.assert(
+it('decodes only what an encoder can have written', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
       const text = decode(bytes);
       if (text !== undefined) expect(encode(text)).toEqual(Buffer.from(bytes));

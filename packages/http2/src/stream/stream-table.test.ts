@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { StreamTable } from './stream-table.ts';
 
-it('holds what a Map would hold, however long some streams stay open', () => {
+it('holds what a Map would hold, however long some streams stay open', async () => {
   const step = fc.record({ skipped: fc.nat(20), removed: fc.array(fc.nat(30), { maxLength: 2 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       const table = new StreamTable<{ readonly id: number }>();
       const map = new Map<number, { readonly id: number }>();

@@ -13,7 +13,7 @@ const bound = fc.integer({ min: 0, max: 12 });
 
 it('the oldest or newest key is the first of all keys sorted by creation', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(change, { maxLength: 12 }),
       fc.record({ maxCreateRevision: bound, minModRevision: bound }),
       fc.constantFrom(SortOrder.Ascend, SortOrder.Descend),

@@ -9,8 +9,8 @@ function order(values: readonly number[]): number[] {
   return items.map(({ position }) => position);
 }
 
-it('the result is sorted and nothing is lost', () => {
-  fc.assert(
+it('the result is sorted and nothing is lost', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(50), { maxLength: 600 }), (values) => {
       const positions = order(values);
       expect(positions.map((position) => values[position])).toEqual([...values].sort((a, b) => a - b));
@@ -19,8 +19,8 @@ it('the result is sorted and nothing is lost', () => {
   );
 });
 
-it('if only the first items are wanted, they are the same, also among equal ones', () => {
-  fc.assert(
+it('if only the first items are wanted, they are the same, also among equal ones', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(50), { maxLength: 600 }), fc.nat(100), (values, count) => {
       const items = values.map((value, position) => ({ value, position }));
       const slices = sortInSlices(items, (a, b) => a.value < b.value, count);

@@ -74,8 +74,8 @@ function inTxn(operation: OperationResult): ResponseOp['response'] {
   }
 }
 
-it('responses are the same bytes as from the codecs', () => {
-  fc.assert(
+it('responses are the same bytes as from the codecs', async () => {
+  await fc.assert(
     fc.property(rangeResult, putResult, deleteResult, (range, put, remove) => {
       const { more, count } = range;
       const expected = { header: { ...header, revision: range.revision }, kvs: decoded(range.kvs), more, count };
@@ -97,8 +97,8 @@ it('responses are the same bytes as from the codecs', () => {
   );
 });
 
-it('txns in txns too', () => {
-  fc.assert(
+it('txns in txns too', async () => {
+  await fc.assert(
     fc.property(txn, (result) => {
       const expected = TxnResponse.encode(message(result, { ...header, revision: result.revision }));
       expect(encodeTxnResponse(header, result)).toEqual(expected);
@@ -108,7 +108,7 @@ it('txns in txns too', () => {
   );
 });
 
-it('large answers of txns and deletions are the same bytes in small parts', () => {
+it('large answers of txns and deletions are the same bytes in small parts', async () => {
   const kvs = [100, 20_000].map((bytes) => KeyValue.encode(KeyValue.create({ value: new Uint8Array(bytes) })));
   const remove = { revision: 5, deleted: 60, prevKvs: Array(30).fill(kvs).flat() };
   const expectParts = (response: Uint8Array | Uint8Array[], whole: Uint8Array) => {
@@ -117,7 +117,7 @@ it('large answers of txns and deletions are the same bytes in small parts', () =
     expect(Buffer.compare(Buffer.concat(parts), whole)).toBe(0);
   };
   expectParts(deleteRangeResponse(header, remove), encodeDeleteRangeResponse(header, remove));
-  fc.assert(
+  await fc.assert(
     fc.property(txn, (small) => {
       const result = { ...small, responses: [...small.responses, { case: 'deleteRange' as const, value: remove }] };
       expectParts(txnPrintout(header, result), encodeTxnResponse(header, result));

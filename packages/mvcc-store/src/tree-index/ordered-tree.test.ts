@@ -63,8 +63,8 @@ function namesIn({ keys, tree }: Pick<Run, 'keys' | 'tree'>, start: string, end:
   return names;
 }
 
-it('entries are in key order after any additions and removals', () => {
-  fc.assert(
+it('entries are in key order after any additions and removals', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 1_500, size: 'max' }), fc.nat(400), fc.nat(400), (steps, from, to) => {
       const ran = run(steps);
       const { keys, tree, entries } = ran;
@@ -82,8 +82,8 @@ it('entries are in key order after any additions and removals', () => {
   );
 });
 
-it('keys are counted at any revision', () => {
-  fc.assert(
+it('keys are counted at any revision', async () => {
+  await fc.assert(
     fc.property(
       fc.array(step, { maxLength: 1_500, size: 'max' }),
       fc.nat(400),
@@ -126,9 +126,9 @@ it('adding keys in order and removing all of them keeps the tree consistent', ()
   expect(tree.count(first, undefined, 50_000)).toBe(1);
 });
 
-it.each([1, 2, 3])('keys that begin alike, end in zeros or contain each other are found (seed %i)', (seed) => {
+it.each([1, 2, 3])('keys that begin alike, end in zeros or contain each other are found (seed %i)', async (seed) => {
   const part = fc.constantFrom('\0', '\0', '\0\0\0', '\x01', '\x7f', '\x80', '\xff', '/registry/pods/');
-  const sample = fc.sample(fc.array(part, { minLength: 1, maxLength: 9 }), { seed, numRuns: 20_000 });
+  const sample = await fc.sample(fc.array(part, { minLength: 1, maxLength: 9 }), { seed, numRuns: 20_000 });
   const names = [...new Set(sample.map((parts) => parts.join('')))];
   const keys = new KeyEntries();
   const tree = new OrderedTree(keys);

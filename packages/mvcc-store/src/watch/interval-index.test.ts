@@ -5,8 +5,8 @@ import { IntervalIndex } from './interval-index.ts';
 const key = fc.nat(60).map((n) => String(n).padStart(2, '0'));
 const range = fc.tuple(key, fc.option(key, { nil: undefined }));
 
-it('a key finds exactly the ranges that cover it', () => {
-  fc.assert(
+it('a key finds exactly the ranges that cover it', async () => {
+  await fc.assert(
     fc.property(
       fc.uniqueArray(range, { maxLength: 200, selector: ([start, end]) => `${start}-${end}` }),
       fc.func(fc.boolean()),

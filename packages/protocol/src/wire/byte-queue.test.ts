@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ByteQueue } from './byte-queue.ts';
 
-it('returns the same bytes, however they are split', () => {
+it('returns the same bytes, however they are split', async () => {
   const steps = fc.array(
     fc.oneof(
       fc.record({ push: fc.uint8Array({ maxLength: 50 }) }),
@@ -12,7 +12,7 @@ it('returns the same bytes, however they are split', () => {
     ),
     { maxLength: 60 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (sequence) => {
       const queue = new ByteQueue();
       const expected: number[] = [];

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { readString, utf8Size, writeString } from './text.ts';
 import { varintSize } from './write-varint.ts';
 
-it('any text is written as UTF-8 and comes back', () => {
-  fc.assert(
+it('any text is written as UTF-8 and comes back', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary', maxLength: 300 }), (text) => {
       const wanted = Buffer.from(text, 'utf8');
       const size = utf8Size(text);

@@ -55,8 +55,8 @@ describe('writing', () => {
     expect(out.subarray(1, 1 + wanted.length)).toEqual(wanted);
   });
 
-  it('any 64-bit integer has the specified length', () => {
-    fc.assert(
+  it('any 64-bit integer has the specified length', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.constantFrom(...allBigints), fc.bigInt(-(2n ** 63n), 2n ** 64n - 1n)), (value) => {
         const wanted = reference(value);
         const out = new Uint8Array(12);
@@ -84,8 +84,8 @@ describe('reading', () => {
     }
   });
 
-  it('any 64-bit integer comes back as an identifier', () => {
-    fc.assert(
+  it('any 64-bit integer comes back as an identifier', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.constantFrom(...allBigints), fc.bigInt(0n, 2n ** 64n - 1n)), (value) => {
         const bytes = reference(value);
         expect(read(readUint64Bigint, bytes)).toBe(value);

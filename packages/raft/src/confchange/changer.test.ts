@@ -64,8 +64,8 @@ function quorumsIntersect(one: Configuration, other: Configuration): boolean {
 }
 
 describe('changes of membership', () => {
-  it('keep the quorums of consecutive configurations intersecting, whatever the changes', () => {
-    fc.assert(
+  it('keep the quorums of consecutive configurations intersecting, whatever the changes', async () => {
+    await fc.assert(
       fc.property(fc.array(transition, { minLength: 1, maxLength: 12 }), (steps) => {
         const tracker = newTracker();
         tracker.use(changeConfiguration(tracker, 5, simple('v1')));
@@ -80,8 +80,8 @@ describe('changes of membership', () => {
     );
   });
 
-  it('leave configuration and progress unchanged until they are applied', () => {
-    fc.assert(
+  it('leave configuration and progress unchanged until they are applied', async () => {
+    await fc.assert(
       fc.property(fc.array(transition, { minLength: 1, maxLength: 6 }), transition, (steps, last) => {
         const tracker = newTracker();
         for (const one of steps) {
@@ -97,8 +97,8 @@ describe('changes of membership', () => {
     );
   });
 
-  it('restore the same configuration from storage', () => {
-    fc.assert(
+  it('restore the same configuration from storage', async () => {
+    await fc.assert(
       fc.property(fc.array(transition, { minLength: 1, maxLength: 8 }), (steps) => {
         const tracker = newTracker();
         for (const one of steps) {

@@ -58,8 +58,8 @@ describe('a quorum', () => {
     expect(majorityIndex([5, 1, 3, 9, 9], 3)).toBe(3);
   });
 
-  it('commits the same index as brute force, joint or not', () => {
-    fc.assert(
+  it('commits the same index as brute force, joint or not', async () => {
+    await fc.assert(
       fc.property(ids, ids, indexes, (voters, votersOutgoing, said) => {
         const map = asMap(said);
         const indexOf = (id: bigint) => map.get(id) ?? 0;
@@ -71,8 +71,8 @@ describe('a quorum', () => {
     );
   });
 
-  it('decides elections as brute force does, joint or not', () => {
-    fc.assert(
+  it('decides elections as brute force does, joint or not', async () => {
+    await fc.assert(
       fc.property(ids, ids, votes, (voters, votersOutgoing, said) => {
         const cast = asMap(said);
         const result = jointVote({ voters, votersOutgoing }, cast);

@@ -29,8 +29,8 @@ describe('a latency histogram', () => {
     expect(histogram.percentile(0.5)).toBeGreaterThan(60e6);
   });
 
-  it('is off by at most a five-hundredth, whatever the latencies', () => {
-    fc.assert(
+  it('is off by at most a five-hundredth, whatever the latencies', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 0, max: 60_000_000 }), { minLength: 1, maxLength: 200 }),
         fc.double({ min: 0, max: 1, noNaN: true }),

@@ -27,14 +27,14 @@ const plain = (message: RaftMessage) => ({
 });
 
 describe('the message stream', () => {
-  it('reads what was written, however it is cut, without the link heartbeats', () => {
+  it('reads what was written, however it is cut, without the link heartbeats', async () => {
     const messages = [
       RaftMessage.create({ type: MessageType.MsgHeartbeat, from: 1n, to: 2n, term: 3, commit: 9 }),
       linkHeartbeat,
       append({ term: 3, logTerm: 2, index: 7, count: 3 }),
     ];
     const bytes = encodeMessages(messages);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(500), { maxLength: 10 }), (cuts) => {
         const decoder = new MessageStreamDecoder();
         const read = chunked(bytes, cuts).flatMap((chunk) => decoder.push(chunk));
@@ -98,7 +98,7 @@ describe('the append stream', () => {
     expect([...encoder.encode([linkHeartbeat])]).toEqual([0]);
   });
 
-  it('decodes any series of appends, however it is split', () => {
+  it('decodes any series of appends, however it is split', async () => {
     const appends = fc.array(
       fc.record({
         term: fc.integer({ min: 1, max: 3 }),
@@ -108,7 +108,7 @@ describe('the append stream', () => {
       }),
       { maxLength: 12 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(appends, fc.array(fc.nat(5000), { maxLength: 20 }), (steps, cuts) => {
         const messages: RaftMessage[] = [];
         let index = 0;

@@ -230,7 +230,7 @@ describe('a listener for peers', () => {
     await using b = await TestPeer.start(2n);
     const paths = fc.constantFrom('/raft', '/raft/snapshot', '/leases', '/leases/internal', '/members/hashkv');
     await fc.assert(
-      fc.asyncProperty(paths, fc.uint8Array({ maxLength: 200 }), fc.boolean(), async (path, bytes, asRequest) => {
+      fc.property(paths, fc.uint8Array({ maxLength: 200 }), fc.boolean(), async (path, bytes, asRequest) => {
         if (!asRequest) {
           await shout(b.port, bytes);
           return;

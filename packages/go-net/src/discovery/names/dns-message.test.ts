@@ -33,8 +33,8 @@ it.each([
   expect(decodeResponse(response(data), 7, question)).toMatchObject({ kind: 'failed' });
 });
 
-it('never throws, whatever is damaged', () => {
-  fc.assert(
+it('never throws, whatever is damaged', async () => {
+  await fc.assert(
     fc.property(fc.nat(40), fc.nat(255), fc.nat(60), (at, byte, length) => {
       const message = response([1, 0x61, 0xc0, 15]).fill(byte, at, at + 1);
       decodeResponse(message.subarray(0, length), 7, question);

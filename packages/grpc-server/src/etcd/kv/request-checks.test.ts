@@ -119,9 +119,9 @@ it('requests that etcd accepts are accepted', () => {
   expect(() => check([put('b'), remove('c', 'a')])).not.toThrow();
 });
 
-it('ranges cover the same keys as a linear search', () => {
+it('ranges cover the same keys as a linear search', async () => {
   const letter = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f', 'g');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(letter, letter), { maxLength: 6 }), letter, (ranges, asked) => {
       const keyRanges = new KeyRanges();
       for (const [start, end] of ranges) keyRanges.add(start, end);

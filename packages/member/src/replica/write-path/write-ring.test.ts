@@ -5,9 +5,9 @@ import { WriteRing } from './write-ring.ts';
 
 const write = (number: number) => ({ number }) as Write;
 
-it('it holds what a Map would hold, however long some writes stay', () => {
+it('it holds what a Map would hold, however long some writes stay', async () => {
   const step = fc.record({ skipped: fc.nat(3), removed: fc.option(fc.nat(200)) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 400 }), (steps) => {
       const ring = new WriteRing();
       const map = new Map<number, Write>();

@@ -33,7 +33,7 @@ it('decides on reversed ranges as etcd does, depending on the position of the pe
   expect(covers(set(['f'], ['b\0', 'c']), 'f', 'b')).toBe(true);
 });
 
-it('agrees with checking every key individually', () => {
+it('agrees with checking every key individually', async () => {
   const alphabet = ['\0', 'a', 'b', 'c'];
   const keys = alphabet.flatMap((a) =>
     ['', ...alphabet].flatMap((b) => ['', ...(b ? alphabet : [])].map((c) => a + b + c)),
@@ -44,7 +44,7 @@ it('agrees with checking every key individually', () => {
   });
   const contains = ([start, end]: [string, string], at: string) =>
     end === '' ? at === start : at >= start && (end === '\0' || at < end);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(range, { maxLength: 5 }), range, (granted, asked) => {
       const expected =
         keys.filter((at) => contains(asked, at)).every((at) => granted.some((one) => contains(one, at))) &&

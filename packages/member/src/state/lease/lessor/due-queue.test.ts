@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { DueQueue } from './due-queue.ts';
 
-it('values come out by their latest times, each once', () => {
+it('values come out by their latest times, each once', async () => {
   const change = fc.record({ value: fc.nat(40), dueMs: fc.nat(1_000), isDeletion: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 300, size: 'max' }), fc.nat(1_000), (changes, nowMs) => {
       const at = new Map<number, number>();
       const queue = new DueQueue<number>({ get: (value) => at.get(value) ?? 0, set: (value, to) => at.set(value, to) });

@@ -17,8 +17,8 @@ it('few items are sorted without a pause', () => {
   expect(sorted([3, 1, 2])).toEqual({ items: [1, 2, 3], pauses: 0 });
 });
 
-it('many items are sorted in slices', () => {
-  const random = fc.sample(fc.integer(), { numRuns: 3.5 * leaseSliceItems.max, seed: 1 });
+it('many items are sorted in slices', async () => {
+  const random = await fc.sample(fc.integer(), { numRuns: 3.5 * leaseSliceItems.max, seed: 1 });
   const { items, pauses } = sorted(random);
   expect(items).toEqual(random.toSorted(ascending));
   expect(pauses).toBeGreaterThanOrEqual(6);

@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SortedKeys } from './sorted-keys.ts';
 
-it('holds the same keys as a set, in order, and a snapshot never changes', () => {
+it('holds the same keys as a set, in order, and a snapshot never changes', async () => {
   const run = fc.record({ from: fc.nat(600), count: fc.nat(300), step: fc.nat(7), isDeletion: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(run, { maxLength: 8 }), (runs) => {
       const [keys, model] = [new SortedKeys(), new Set<string>()];
       for (const { from, count, step, isDeletion } of runs) {
