@@ -1,5 +1,5 @@
-// Bundles a package's entry points, as built by `tsc`, into CommonJS for Jest on Node 22 and other loaders that cannot
-// `require()` an ES module. Node.js and bundlers use the ES modules, through the conditions `module-sync` and `module`.
+// Bundles a package's entry points, as built by `tsc`, into CommonJS for Jest, which by default cannot `require()`
+// an ES module. Node.js and bundlers use the ES modules, through the conditions `module-sync` and `module`.
 // Run this in the package's folder.
 
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// Installs and builds the workspace when needed. It runs on whatever Node is installed (20 or newer), before the pinned
-// Node 26 is available, so it is plain JavaScript that uses only Node's built-in modules.
+// Installs and builds the workspace when needed. It runs on the machine's Node, before the pinned one
+// is available, so it is plain JavaScript that uses only Node's built-in modules.
 import { spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';

@@ -26,7 +26,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run build
       - id: changesets
         uses: changesets/action@v1
@@ -60,7 +60,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run release
       - uses: actions/upload-artifact@v4
         with: { name: release, path: build/release, overwrite: true }
@@ -86,7 +86,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/download-artifact@v5
         with: { name: release, path: build/release }
       - name: Build the chart's image and the one that stands in for etcd's
@@ -141,7 +141,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - name: Refuse to move tags back to an older release
         run: git fetch --depth=1 origin main && git diff --exit-code --stat HEAD FETCH_HEAD -- '*/CHANGELOG.md'
       - uses: actions/download-artifact@v5

@@ -10,11 +10,11 @@ it('the version is that of the package', () => {
 });
 
 it('an old Node.js is told which one is needed', () => {
-  const pretend = "data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '20.20.2' })";
+  const pretend = "data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '24.21.0' })";
   const program = join(import.meta.dirname, 'main.ts');
   const words = ['--conditions=@quorate/source', '--import', pretend, program, 'version'];
   const { status, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8' });
-  expect(stderr).toBe('quoratectl needs Node 22.15 or newer; this is Node 20.20.2\n');
+  expect(stderr).toBe('quoratectl needs Node 26 or newer; this is Node 24.21.0\n');
   expect(status).toBe(1);
 });
 

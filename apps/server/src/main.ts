@@ -5,20 +5,16 @@ import type { StartServer } from './process/run-program.ts';
 // See process/exit-despite-hung-files.ts.
 if (process.env.QUORATE_EXIT_STATUS) process.exit(Number(process.env.QUORATE_EXIT_STATUS));
 
-// The versions of `engines` in package.json: the first with Zstandard.
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-if (major < 22 || (major === 22 && minor < 15) || (major === 23 && minor < 8)) {
-  const refusal = `quorate needs Node ${major === 23 ? '23.8' : '22.15'} or newer; this is Node ${process.versions.node}\n`;
+// See `engines` in package.json.
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  const refusal = `quorate needs Node 26 or newer; this is Node ${process.versions.node}\n`;
   await new Promise((resolve) => process.stderr.write(refusal, resolve));
   process.exit(1);
 }
 
-// Passwords are checked in Node's thread pool, which starts at its first use. Older Nodes have used it to load this
-// file.
-if (major >= 26) {
-  const threads = process.getBuiltinModule('node:os').availableParallelism() + 1;
-  process.env.UV_THREADPOOL_SIZE ??= String(Math.min(64, Math.max(4, threads)));
-}
+// Passwords are checked in Node's thread pool, which starts at its first use.
+const threads = process.getBuiltinModule('node:os').availableParallelism() + 1;
+process.env.UV_THREADPOOL_SIZE ??= String(Math.min(64, Math.max(4, threads)));
 
 // V8 has read this flag from the launcher by now. While it differs from its default, V8 rejects the precompiled code of
 // Node's own modules, which costs a start a twentieth of a second.

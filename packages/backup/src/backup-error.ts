@@ -17,7 +17,7 @@ export type BackupErrorCode =
   | 'different'
   /** the target did not accept or return something; the message has its words */
   | 'target'
-  /** this Node.js or this release cannot read the format */
+  /** this release cannot read the format */
   | 'unsupported'
   /** an option is invalid */
   | 'invalid-option';

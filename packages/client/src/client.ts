@@ -39,8 +39,8 @@ export class EtcdClient extends RemoteStore implements AsyncDisposable {
    *   certificate is unusable
    */
   constructor(options: ClientOptions | Connection) {
-    if (typeof Promise.withResolvers !== 'function') {
-      throw new Error(`@quorate/client needs Node.js 22.15 or newer, and this is ${process.version}`);
+    if (Number.parseInt(process.versions.node, 10) < 26) {
+      throw new Error(`@quorate/client needs Node.js 26 or newer, and this is ${process.version}`);
     }
     const connection = isConnection(options) ? options : createConnection(withUsedTls(options));
     const { transport } = connection;

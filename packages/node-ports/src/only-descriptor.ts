@@ -15,7 +15,7 @@ const harmlessSignal = 23;
 
 /**
  * Whether it is certain that no process has this file open, except through this descriptor: only then does Linux grant
- * a write lease. False if that cannot be asked, as before Node 26.
+ * a write lease. False if that cannot be asked, as without `node:ffi`.
  */
 export async function isOnlyDescriptor(descriptor: number): Promise<boolean> {
   if (process.platform !== 'linux' || !['x64', 'arm64'].includes(process.arch)) return false;

@@ -103,8 +103,7 @@ export function noteTime(nowMs: number): void {
 }
 
 function measure(): typeof before {
-  // Releases of Node before 22.19 only count all threads together.
-  const { user, system } = process.threadCpuUsage?.() ?? process.cpuUsage();
+  const { user, system } = process.threadCpuUsage();
   const queuedMs = [...listeners].find((each) => each.queuedMs)?.queuedMs?.() ?? Number.NaN;
   return { atMs: performance.now(), cpuMs: (user + system) / 1_000, idleMs: performance.nodeTiming.idleTime, queuedMs };
 }

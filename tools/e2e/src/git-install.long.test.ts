@@ -65,7 +65,7 @@ describe('installed from git with npm', () => {
     expect(await project.compile(args)).toEqual({ exitCode: 0, output: '' });
   });
 
-  it.each<NodeRelease>([22, 24, 'pinned'])('has both libraries on Node %s', async (node) => {
+  it.each<NodeRelease>(['oldest', 'pinned'])('has both libraries on Node %s', async (node) => {
     for (const name of ['greet.mjs', 'same.mjs', 'both.mjs']) {
       expect(await project.run(name, node)).toEqual({ exitCode: 0, output: 'hello\n' });
     }
@@ -78,7 +78,7 @@ describe('installed from git with npm', () => {
   );
 
   describeAcceptance('its programs', () => ({
-    ...npmPrograms(project.path('node_modules/.bin'), project.node(22)),
+    ...npmPrograms(project.path('node_modules/.bin'), project.node('oldest')),
     lacksOptionalPackages: true,
   }));
 });

@@ -4,9 +4,9 @@ import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { inRepository } from './programs/repository.ts';
 
-/** Pretends to be Node 20, and writes more than a pipe holds, so that the program's own message has to wait. */
+/** Pretends to be Node 24, and writes more than a pipe holds, so that the program's own message has to wait. */
 const before = `data:text/javascript,
-  Object.defineProperty(process.versions, 'node', { value: '20.20.2' });
+  Object.defineProperty(process.versions, 'node', { value: '24.21.0' });
   process.stderr.write(' '.repeat(2 ** 24));`;
 
 it.each([
@@ -15,6 +15,6 @@ it.each([
 ])('%s tells an old Node.js which one it needs, also through a full pipe', async (name, main) => {
   const child = spawn(process.execPath, ['--import', before, inRepository(main), '--help']);
   const [output, [status]] = await Promise.all([text(child.stderr), once(child, 'close')]);
-  expect(output.trimStart()).toBe(`${name} needs Node 22.15 or newer; this is Node 20.20.2\n`);
+  expect(output.trimStart()).toBe(`${name} needs Node 26 or newer; this is Node 24.21.0\n`);
   expect(status).toBe(1);
 });

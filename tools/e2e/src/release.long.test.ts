@@ -14,7 +14,7 @@ import { PackedProject } from './release/packed-project.ts';
 /** The number of programs that run at a time. */
 const atATime = 2;
 
-const nodes: readonly NodeRelease[] = ['pinned', 24, 22];
+const nodes: readonly NodeRelease[] = ['pinned', 'oldest'];
 const minutes = 60_000;
 
 let project: PackedProject;
@@ -31,7 +31,7 @@ beforeAll(async () => {
     esbuild: '0.28.2',
     '@opentelemetry/api': pinnedVersion('@opentelemetry/api', 'packages/client/package.json'),
   });
-  await project.addNodes([22, 24, 'unsupported']);
+  await project.addNodes(['oldest', 'unsupported']);
 }, 15 * minutes);
 
 afterAll(() => project[Symbol.dispose](), 15 * minutes);
@@ -117,7 +117,7 @@ for (const node of hasManyCases || process.env.QUORATE_PACKAGES ? nodes : nodes.
 it('a Node that is too old is told which one is needed', async () => {
   project.write('embed.mjs', `await (await import('@quorate/server')).startMember({ inMemory: true });`);
   for (const name of ['node_modules/.bin/quorate', 'node_modules/.bin/quoratectl', 'embed.mjs']) {
-    const output = expect.stringMatching(/needs Node(\.js)? 22\.15 or newer.*22\.0\.0/);
+    const output = expect.stringMatching(/needs Node(\.js)? 26 or newer.*24\.21\.0/);
     expect(await project.run(name, 'unsupported')).toEqual({ exitCode: 1, output });
   }
 });
@@ -134,7 +134,7 @@ it('the examples of the README of raft have the right types, and run', async () 
     ];
     const args = ['--module', 'nodenext', '--target', 'es2024', '--types', 'node', ...strict, `raft-${name}.mts`];
     expect(await project.compile(args)).toEqual({ exitCode: 0, output: '' });
-    expect((await project.run(`raft-${name}.mjs`, 22)).output).toContain('one two three');
+    expect((await project.run(`raft-${name}.mjs`, 'oldest')).output).toContain('one two three');
   }
 });
 
@@ -160,7 +160,7 @@ void main();
     project.write(`greet-${module}.cts`, greet);
     const args = ['--module', module, '--target', 'es2022', '--types', 'node', '--strict', `greet-${module}.cts`];
     expect(await project.compile(['--skipLibCheck', 'false', ...args])).toEqual({ exitCode: 0, output: '' });
-    expect(await project.run(`greet-${module}.cjs`, 22)).toEqual({ exitCode: 0, output: greeting });
+    expect(await project.run(`greet-${module}.cjs`, 'oldest')).toEqual({ exitCode: 0, output: greeting });
   });
 
   it('Jest as it comes', async () => {
@@ -177,7 +177,7 @@ it('a key comes back', async () => {
 });
 `,
     );
-    const { exitCode, output } = await project.run('node_modules/jest/bin/jest.js', 22, ['greet.test.js']);
+    const { exitCode, output } = await project.run('node_modules/jest/bin/jest.js', 'oldest', ['greet.test.js']);
     expect(output).toContain('1 passed');
     expect(exitCode).toBe(0);
   });
@@ -216,7 +216,7 @@ describe('the examples of the README and the docstrings of the packed client', (
       project.write(`${example.name}.cts`, asCommonJs(example, etcd.endpoint));
     }
     const compilerOptions = {
-      // Settings for an application on Node 22. They make TypeScript compile `await using` away.
+      // These settings make TypeScript compile `await using` away.
       target: 'es2023',
       lib: ['es2024', 'esnext.disposable'],
       module: 'nodenext',
@@ -246,7 +246,7 @@ describe('the examples of the README and the docstrings of the packed client', (
    */
   it.each([
     ['pinned', 'mts'],
-    [22, 'cjs'],
+    ['oldest', 'cjs'],
   ] as const)('run, and end by themselves, on Node %s as .%s', async (node, ending) => {
     const waiting = [...examples];
     const failed: string[] = [];

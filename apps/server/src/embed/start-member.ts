@@ -1,5 +1,4 @@
 import { addAbortListener } from 'node:events';
-import zlib from 'node:zlib';
 import { type OptionNames, optionProblem } from '@quorate/go-text';
 import { SimulatedDisk } from '@quorate/ports/simulated';
 import { serveMember } from '../compose/start-member.ts';
@@ -61,8 +60,8 @@ export interface EmbeddedMember extends AsyncDisposable {
  * ```
  */
 export async function startMember(options: StartMemberOptions = {}): Promise<EmbeddedMember> {
-  if (typeof zlib.zstdCompress !== 'function') {
-    throw new Error(`@quorate/server needs Node.js 22.15 or newer (23.8 in that line), and this is ${process.version}`);
+  if (Number.parseInt(process.versions.node, 10) < 26) {
+    throw new Error(`@quorate/server needs Node.js 26 or newer, and this is ${process.version}`);
   }
   const problem = optionProblem('startMember', options, optionNames) ?? storageProblem(options);
   if (problem !== undefined) throw new ConfigError('invalid', problem);

@@ -60,10 +60,8 @@ function stringify(value: unknown): string | undefined {
   }
 }
 
-const rawJson: (text: string) => unknown = Reflect.get(JSON, 'rawJSON') ?? ((text: string) => text);
-
 function plain(_key: string, value: unknown): unknown {
-  if (typeof value === 'bigint') return rawJson(String(value));
+  if (typeof value === 'bigint') return JSON.rawJSON(String(value));
   if (value instanceof Error) return value.message;
   if (value instanceof Uint8Array) return Buffer.from(value).toString('utf8');
   if (value instanceof Map) return Object.fromEntries(value);

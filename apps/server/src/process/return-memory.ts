@@ -38,7 +38,7 @@ export function unusedMemoryWatch(
 
 /**
  * Returns a function to call twice a second, which gives the memory that a burst has left unused back to the system. By
- * itself, glibc returns only the end of its heap. Does nothing with another C library, or before Node 26.
+ * itself, glibc returns only the end of its heap. Does nothing with another C library, or without `node:ffi`.
  */
 export function memoryReturner(spareBytes: () => number): (isAfterBurst: boolean) => void {
   const trim = fromLibc({ malloc_trim: { arguments: ['u64'], return: 'i32' } })?.malloc_trim;
@@ -58,7 +58,7 @@ export function memoryReturner(spareBytes: () => number): (isAfterBurst: boolean
 /**
  * Returns a function that allows or forbids transparent huge pages in this process. They save CPU time, but the kernel
  * fills the gaps in them again when memory has been returned. It does nothing if the process began without them, on
- * another system than Linux, or before Node 26.
+ * another system than Linux, or without `node:ffi`.
  */
 export function hugePageSwitch(): (areAllowed: boolean) => void {
   const prctl = fromLibc({ prctl: { arguments: ['i32', 'u64', 'u64', 'u64', 'u64'], return: 'i32' } })?.prctl;
@@ -72,7 +72,7 @@ export function hugePageSwitch(): (areAllowed: boolean) => void {
 
 /**
  * Under `ulimit -v`, keeps glibc from reserving 64 MiB of addresses for each thread, until none are left for the heap.
- * Call it before threads start. Does nothing with another C library, or before Node 26.
+ * Call it before threads start. Does nothing with another C library, or without `node:ffi`.
  */
 export function limitArenas(): void {
   if (readMappedBytesMax().addresses <= 0) return;

@@ -36,8 +36,8 @@ export async function notifyServiceManager(
 
 /**
  * Sends a datagram to a unix socket; a leading `@` means an abstract socket. Node does not support datagrams on unix
- * sockets, so this calls the C library, which is possible from Node 26. A child process could not do this, because
- * systemd by default only accepts messages from the main process of a unit.
+ * sockets, so this calls the C library through `node:ffi`. A child process could not do this, because systemd by
+ * default only accepts messages from the main process of a unit.
  */
 async function sendDatagram(address: string, text: string): Promise<void> {
   using library = loadFfi()?.dlopen(null, {
@@ -57,8 +57,8 @@ async function sendDatagram(address: string, text: string): Promise<void> {
 }
 
 /**
- * For older versions of Node. systemd only accepts this if the unit sets `NotifyAccess=all` or the process runs as
- * root.
+ * For a Node without `node:ffi`, such as 26.0. systemd only accepts this if the unit sets `NotifyAccess=all` or the
+ * process runs as root.
  */
 async function runSystemdNotify(address: string, text: string): Promise<void> {
   const env = { PATH: process.env.PATH ?? '/usr/bin:/bin', NOTIFY_SOCKET: address };

@@ -111,8 +111,7 @@ export function tuneCollector(processBytes: () => number = processMemoryBytes, h
   // With a young generation this small, helper threads cost more than they save.
   setFlagsFromString('--no-parallel-scavenge');
   // By default, every few dozen megabytes of new buffers start a collection, which takes a tenth of the time of a bulk
-  // load. Older versions of V8 do not know these flags.
-  if (Number.parseInt(process.versions.node, 10) < 26) return;
+  // load.
   setFlagsFromString('--external-memory-accounted-in-global-limit');
   setFlagsFromString('--external-memory-max-growing-factor=1.1');
 }

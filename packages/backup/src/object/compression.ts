@@ -1,7 +1,5 @@
 import { promisify } from 'node:util';
-// Node.js lacks Zstandard before 22.15. Importing it by name would keep a program from starting at all.
-import zlib from 'node:zlib';
-import { BackupError } from '../backup-error.ts';
+import { constants, zstdCompress, zstdDecompress } from 'node:zlib';
 
 /** Compresses and restores blocks. A simulation passes one that works synchronously. */
 export interface Compression {
@@ -24,20 +22,13 @@ const restoredBytes = 1024 * 1024 + 64 * 1024;
 /** Zstandard in Node's thread pool, so that the event loop goes on. */
 export const zstd: Compression = {
   async compress(block) {
-    requireZstd();
-    const { ZSTD_c_compressionLevel, ZSTD_c_windowLog } = zlib.constants;
+    const { ZSTD_c_compressionLevel, ZSTD_c_windowLog } = constants;
     const params = { [ZSTD_c_compressionLevel]: level, [ZSTD_c_windowLog]: windowLog };
-    return promisify(zlib.zstdCompress)(block, { params, chunkSize: compressedBytes, pledgedSrcSize: block.length });
+    return promisify(zstdCompress)(block, { params, chunkSize: compressedBytes, pledgedSrcSize: block.length });
   },
   async decompress(block) {
-    requireZstd();
-    const restored = await promisify(zlib.zstdDecompress)(block, { chunkSize: restoredBytes });
+    const restored = await promisify(zstdDecompress)(block, { chunkSize: restoredBytes });
     // A small one would keep the whole chunk alive.
     return restored.length < restoredBytes / 2 ? Buffer.from(restored) : restored;
   },
 };
-
-function requireZstd(): void {
-  if (typeof zlib.zstdCompress === 'function') return;
-  throw new BackupError('unsupported', 'backups need Node.js 22.15 or newer, because older ones lack Zstandard');
-}

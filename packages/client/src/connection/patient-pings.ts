@@ -13,7 +13,7 @@ let isSubscribed = false;
 
 /**
  * The arguments for a channel whose pings are judged by {@link Liveness}. grpc-js alone drops a connection whose reply
- * is late, however much data arrives meanwhile. Its own limit is raised, and only matters before Node 22.17 and 24.1.
+ * is late, however much data arrives meanwhile. Its own limit is raised, so that `Liveness` decides first.
  */
 export function withPatientPings(
   credentials: ChannelCredentials,

@@ -1,5 +1,4 @@
 import { ConfState } from '@quorate/protocol';
-import { jsonWithDigits } from './member-json.ts';
 
 interface ConfStateDocument {
   readonly voters?: readonly bigint[] | null;
@@ -11,7 +10,7 @@ interface ConfStateDocument {
 
 /** Encodes the configuration as stored under `confState` in the `meta` bucket: Go's JSON of a raftpb.ConfState. */
 export function encodeConfState(state: ConfState): string {
-  const ids = (list: readonly bigint[]) => list.map((id) => jsonWithDigits.rawJSON(id.toString()));
+  const ids = (list: readonly bigint[]) => list.map((id) => JSON.rawJSON(id.toString()));
   return JSON.stringify({
     ...(state.voters.length > 0 ? { voters: ids(state.voters) } : {}),
     ...(state.learners.length > 0 ? { learners: ids(state.learners) } : {}),
@@ -23,7 +22,7 @@ export function encodeConfState(state: ConfState): string {
 
 /** Decodes the output of `encodeConfState`. Throws a SyntaxError for malformed JSON. */
 export function decodeConfState(text: string): ConfState {
-  const document = jsonWithDigits.parse(text, (_key, value, context) =>
+  const document = JSON.parse(text, (_key, value, context) =>
     typeof value === 'number' ? BigInt(context.source ?? value) : value,
   ) as ConfStateDocument;
   return ConfState.create({

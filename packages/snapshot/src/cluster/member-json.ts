@@ -1,11 +1,5 @@
 import { type ClusterMember, clusterMember } from './cluster-member.ts';
 
-/** `JSON` with the functions of Node 22 that read and write numbers as text, which 64-bit ids require. */
-export const jsonWithDigits = JSON as unknown as {
-  parse(text: string, reviver: (key: string, value: unknown, context: { source?: string }) => unknown): unknown;
-  rawJSON(text: string): unknown;
-};
-
 /** A JSON string as written by Go's encoder, which also escapes characters that are special in HTML scripts. */
 export function goJsonString(text: string): string {
   return JSON.stringify(text).replace(/[<>&\u2028\u2029]/g, (character) => {
@@ -36,7 +30,7 @@ interface MemberDocument {
 
 function parse(text: string): unknown {
   try {
-    return jsonWithDigits.parse(text, (key, value, context) =>
+    return JSON.parse(text, (key, value, context) =>
       key === 'id' && typeof value === 'number' ? BigInt(context.source ?? value) : value,
     );
   } catch (cause) {

@@ -34,7 +34,7 @@ export function packageHygiene(repository: Repository): Finding[] {
 }
 
 /** Those with Zstandard, which backups need. */
-const nodeVersions = '^22.15.0 || >=23.8.0';
+const nodeVersions = '>=26';
 
 function manifestProblems(manifest: Manifest): string[] {
   const problems: string[] = [];

@@ -22,14 +22,13 @@ const hashRequestBytesMax = 4096;
 
 /** Encodes a hash like Go's JSON encoder: without zero values, and with 64-bit integers as numbers. */
 function hashDocument(response: HashKVResponse & HashProvenance): string {
-  const raw = (JSON as unknown as { rawJSON(text: string): unknown }).rawJSON;
   const { header } = response;
   return JSON.stringify({
     ...(header
       ? {
           header: {
-            cluster_id: raw(header.clusterId.toString()),
-            member_id: raw(header.memberId.toString()),
+            cluster_id: JSON.rawJSON(header.clusterId.toString()),
+            member_id: JSON.rawJSON(header.memberId.toString()),
             revision: header.revision,
             raft_term: header.raftTerm,
           },

@@ -38,7 +38,6 @@ export async function serveConsole(context: CommandContext): Promise<void> {
   // Anyone who can reach this port acts with the certificate or the user that this command was given.
   const code = hasIdentity(settings) || !isLocal ? randomBytes(10).toString('hex') : undefined;
 
-  // The built program is CommonJS, in which older releases of Node load an ES module only like this.
   const { consoleHandler, searchHandler } = await import('@quorate/console');
   using cluster = new ConsoleCluster(settings, readOnly, searchHandler);
   const page = consoleHandler({ access: readOnly ? 'read-only' : 'read-write', servedBy: 'command' });

@@ -39,7 +39,7 @@ const curves: ReadonlySet<string> = new Set(['secp224r1', 'prime256v1', 'secp384
 const rsaBitsMin = 1024;
 
 /** For messages. */
-export const usableKeys = 'RSA, ECDSA with P-256, P-384 or P-521, Ed25519, or ML-DSA with Node.js 24.6 or newer';
+export const usableKeys = 'RSA, ECDSA with P-256, P-384 or P-521, Ed25519, or ML-DSA';
 
 /** Whether Go can verify signatures made with the key of this certificate, or it is for ML-DSA and Node.js can. */
 export function isTrustedKey(certificate: X509Certificate): boolean {
