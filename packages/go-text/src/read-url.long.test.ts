@@ -75,7 +75,7 @@ function ours(given: string) {
 }
 
 it.runIf(hasGo)('URLs are refused, spelt, dialled and named in handshakes as by Go', { timeout: 120_000 }, async () => {
-  const urls = await fc.sample(url, process.env.QUORATE_CASES === 'many' ? 300_000 : 10_000);
+  const urls = await fc.sample(url, { numRuns: process.env.QUORATE_CASES === 'many' ? 300_000 : 10_000 });
   const program = join(import.meta.dirname, 'testdata/read-url.go');
   const options = { input: JSON.stringify(urls), encoding: 'utf8', maxBuffer: 1 << 28 } as const;
   const go: unknown[] = JSON.parse(execFileSync('go', ['run', program], options));

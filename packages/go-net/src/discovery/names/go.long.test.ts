@@ -36,7 +36,7 @@ it.runIf(canRun)('lookups find what those of Go find, whatever three servers do'
     exec "$0" --conditions=@quorate/source "$1" ./look-up`;
   const command = [...namespaces, 'sh', '-ec', script, process.execPath, join(testdata, 'compare-lookups.ts')];
   // More at a time could overflow the buffer of a server's socket.
-  for (const cases of await fc.sample(fc.array(generated, { minLength: 80, maxLength: 80 }), rounds)) {
+  for (const cases of await fc.sample(fc.array(generated, { minLength: 80, maxLength: 80 }), { numRuns: rounds })) {
     const output = execFileSync('unshare', command, { cwd: folder, input: JSON.stringify(cases), encoding: 'utf8' });
     const { go, ours }: Record<'go' | 'ours', string[]> = JSON.parse(output);
     const all = cases.map((each, index) => ({ ...each, go: go[index], ours: ours[index] }));
