@@ -4,8 +4,8 @@ import type { EntryPoint } from './entry-points.ts';
 
 /** The settings that `tsconfig.base.json` gives the compiler, as far as declarations depend on them. */
 export const compilerOptions = {
-  target: 'es2024',
-  lib: ['es2024', 'esnext.disposable'],
+  target: 'es2025',
+  lib: ['esnext'],
   module: 'nodenext',
   moduleResolution: 'nodenext',
   types: ['node'],
