@@ -57,7 +57,6 @@ export function remotePeers(
         : asker.hashRange(urls, clusterId, question, timeoutMs);
     },
     etcd: {
-      // The first releases of Quorate lack this route too, and are compared like etcd.
       runsEtcd: (urls, timeoutMs) =>
         client.gateway(urls, timeoutMs).then(
           () => false,

@@ -22,8 +22,8 @@ export interface Exchange {
 }
 
 /**
- * Puts a question to one server, and never rejects. `dns.Resolver` cannot do this job: it waits for at most 5 s, and
- * takes the empty response of a server that knows nothing for a name without records.
+ * Puts a question to one server, and never rejects. `dns.Resolver` cannot do this job: it takes the empty response of a
+ * server that knows nothing for a name without records, where Go asks the next server.
  */
 export async function askServer<T extends RecordType>(
   question: Question<T>,
