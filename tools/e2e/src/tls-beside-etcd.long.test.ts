@@ -16,8 +16,6 @@ import { clientPairs, type Findings, Prober, probeCertificates, probeHandshakes 
 /** The probes that may differ, what we must answer, and the words of the reference that say so. */
 const differences: readonly (readonly [probe: RegExp, ours: string, listed: string])[] = [
   [/: resumption of /, 'new session', 'Sessions are not resumed'],
-  [/^(clients|peers|proxy): certificate ML-DSA/, 'refused served', 'ML-DSA works'],
-  [/: ML-DSA$/, 'true', 'ML-DSA works'],
   [/^server with ML-DSA/, 'served', 'ML-DSA works'],
   [/^server with P-224/, 'does not start', 'A P-224 key stops the start'],
   [/^(clients|peers|proxy): certificate P-224/, 'refused refused', 'TLS 1.2 refuses P-224 keys'],
