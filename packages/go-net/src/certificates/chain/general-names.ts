@@ -16,12 +16,19 @@ export interface GeneralNames {
 const kind = { email: 0x81, host: 0x82, uri: 0x86, address: 0x87 } as const;
 const kinds: readonly number[] = Object.values(kind);
 
+/** The first 12 bytes of an IPv4 address that is written as an IPv6 address. */
+const mappedPrefix = Buffer.from('00000000000000000000ffff', 'hex');
+
 /** Sorts names by their kind. Throws a `DerError` if one is malformed. */
 export function generalNames(elements: readonly DerElement[], addressBytes: readonly number[] = [4, 16]): GeneralNames {
   const ofKind = (wanted: number) => elements.filter((element) => element.tag === wanted);
   const texts = (wanted: number) => ofKind(wanted).map(({ content }) => asciiOf(content));
   const addresses = ofKind(kind.address).map(({ content }) => content);
   if (!addresses.every(({ length }) => addressBytes.includes(length))) throw new DerError('an IP address is malformed');
+  // Such an address would be on both sides of the constraints for the two families.
+  if (addresses.some((address) => mappedPrefix.equals(address.subarray(0, 12)))) {
+    throw new DerError('an IPv4 address is written as an IPv6 address');
+  }
   return {
     hosts: texts(kind.host),
     emails: texts(kind.email),

@@ -114,12 +114,7 @@ function hasPrefixMask(range: Uint8Array): boolean {
   return /^1*0*$/.test(bits);
 }
 
-/** The first 12 bytes of an IPv4 address that is written as an IPv6 address. */
-const mappedPrefix = Buffer.from('00000000000000000000ffff', 'hex');
-
-function isInRange(range: Uint8Array, address: Uint8Array, isExcluded: boolean): boolean {
-  // Such an address would be on both sides of the constraints for the two families, so it never passes.
-  if (mappedPrefix.equals(address.subarray(0, 12))) return isExcluded;
+function isInRange(range: Uint8Array, address: Uint8Array): boolean {
   if (range.length !== address.length * 2) return false;
   return address.every((byte, index) => {
     const mask = range[address.length + index] ?? 0;
