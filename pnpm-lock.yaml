@@ -7,6 +7,7 @@ settings:
 overrides:
   quorate>@quorate/client: '-'
   quorate>@quorate/node-ports: '-'
+  quorate>@quorate/protocol: '-'
   quorate>@quorate/raft: '-'
   quorate>@quorate/server: '-'
   quorate>@quorate/snapshot: '-'

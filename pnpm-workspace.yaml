@@ -34,6 +34,7 @@ publicHoistPattern:
 overrides:
   quorate>@quorate/client: "-"
   quorate>@quorate/node-ports: "-"
+  quorate>@quorate/protocol: "-"
   quorate>@quorate/raft: "-"
   quorate>@quorate/server: "-"
   quorate>@quorate/snapshot: "-"

@@ -17,10 +17,10 @@ const entries = Object.values(exports).map((conditions) => conditions.default);
 const optional = ['@quorate/server', '@quorate/tracing'];
 
 /** Third-party packages that have no CommonJS build either. */
-const onlyModules = ['cborg'];
+const onlyModules = ['cborg', '@exodus/bytes'];
 
 function isExternal(id) {
-  if (onlyModules.includes(id)) return false;
+  if (onlyModules.some((name) => `${id}/`.startsWith(`${name}/`))) return false;
   return !id.startsWith('.') && !id.startsWith('/') && (!id.startsWith('@quorate/') || optional.includes(id));
 }
 

@@ -47,11 +47,12 @@ const grpcOfExporter = {
   name: 'grpc-of-exporter',
   transform: {
     filter: { id: /otlp-grpc-exporter-base/ },
-    handler: (code) =>
-      code.replace(
-        /^import \{ __require \} from .*$/m,
-        "import * as grpcLibrary from '@grpc/grpc-js';\nconst __require = () => grpcLibrary;",
-      ),
+    handler(code) {
+      if (!code.includes('"@grpc/grpc-js"')) return null;
+      const imported = code.replaceAll('(/* @__PURE__ */ __require())("@grpc/grpc-js")', 'grpcLibrary');
+      if (imported.includes('"@grpc/grpc-js"')) throw new Error('the exporter loads its gRPC library in a new way');
+      return `import * as grpcLibrary from '@grpc/grpc-js';\n${imported}`;
+    },
   },
 };
 

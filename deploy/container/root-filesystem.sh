@@ -27,11 +27,14 @@ for (const name of getAssetKeys().filter((key) => key.endsWith('.node'))) {
 process.exit(0);
 END
 NODE_OPTIONS="--require \"$work/add-ons.cjs\"" "$program" --version
-ldd "$program" "$flock" "$work"/*.node >"$work/needs"
-if grep 'not found' "$work/needs" >&2; then
-  echo "root-filesystem.sh: this machine lacks these libraries; install them" >&2
-  exit 1
-fi
+# The image has no cache of the loader, so only libraries in the default folders count.
+loader=$(ldd "$flock" | sed -n 's|^[[:space:]]\(/[^ ]*\) (0x.*|\1|p')
+for file in "$program" "$flock" "$work"/*.node; do
+  if ! LD_LIBRARY_PATH='' "$loader" --inhibit-cache --list "$file" >>"$work/needs"; then
+    echo "root-filesystem.sh: this machine lacks that library; install it" >&2
+    exit 1
+  fi
+done
 sed -n 's|^[[:space:]]\(.* => \)\{0,1\}\(/.*\) (0x.*|\2|p' "$work/needs" | sort -u >"$work/libraries"
 # The loader and the libraries must be at the paths where the programs look for them.
 xargs cp --dereference --parents --target-directory="$root" <"$work/libraries"

@@ -125,14 +125,15 @@ it(
 );
 
 it(
-  'pnpm installs it, if allowed to build it',
+  'pnpm installs the archive that npm pack writes',
   async () => {
-    const project = join(folder, 'with-pnpm');
+    const [clone, project] = [join(folder, 'clone'), join(folder, 'with-pnpm')];
     mkdirSync(project);
+    await run('git', ['clone', '--quiet', repository, clone]);
+    await run('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: clone, timeout: installMsMax });
     const { packageManager } = JSON.parse(readFileSync(inRepository('scripts/package.json'), 'utf8'));
-    const { stdout: commit } = await run('git', ['-C', repository, 'rev-parse', 'HEAD']);
-    const allowed = [`--allow-build=quorate@${url}#${commit.trim()}`, '--allow-build=protobufjs'];
-    await run('npx', ['--yes', packageManager, 'add', ...allowed, url], { cwd: project, timeout: installMsMax });
+    const archive = join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
+    await run('npx', ['--yes', packageManager, 'add', archive], { cwd: project, timeout: installMsMax });
     const script = greet('quorate/server', 'quorate/client');
     const { stdout } = await run(process.execPath, ['--input-type=module', '--eval', script], { cwd: project });
     expect(stdout).toBe('hello\n');
