@@ -253,6 +253,6 @@ async function ambiguousNewest(current: readonly Catalog[], reading: Reading): P
   const advice = `choose one with --point: ${(await Promise.all(choices)).join('; ')}`;
   return new BackupError(
     'ambiguous',
-    `several clusters with the same id have written the newest state, for instance a clone, or a member that has started on an empty disk, or the backups cannot rule that out; ${advice}`,
+    `several clusters with this id may have written the newest state, such as a clone and its original. Compare their last points with "backup diff --point A --to B", and ${advice}`,
   );
 }
