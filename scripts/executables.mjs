@@ -48,7 +48,7 @@ const grpcOfExporter = {
   transform: {
     filter: { id: /otlp-grpc-exporter-base/ },
     handler(code) {
-      if (!code.includes('"@grpc/grpc-js"')) return null;
+      if (!code.includes('__require')) return null;
       const imported = code.replaceAll('(/* @__PURE__ */ __require())("@grpc/grpc-js")', 'grpcLibrary');
       if (imported.includes('"@grpc/grpc-js"')) throw new Error('the exporter loads its gRPC library in a new way');
       return `import * as grpcLibrary from '@grpc/grpc-js';\n${imported}`;
