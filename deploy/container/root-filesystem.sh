@@ -42,7 +42,8 @@ xargs cp --dereference --parents --target-directory="$root" <"$work/libraries"
 # The notices of Debian's packages, the licences that they refer to, and the versions by which to find the sources.
 if command -v dpkg-query >/dev/null; then
   for file in $(xargs realpath "$flock" <"$work/libraries"); do
-    { dpkg-query --search "$file" 2>/dev/null || dpkg-query --search "${file#/usr}"; } >>"$work/owners"
+    { dpkg-query --search "$file" || dpkg-query --search "${file#/usr}"; } >>"$work/owners" 2>/dev/null ||
+      echo "root-filesystem.sh: $file is from no package, so its notice is missing; do not distribute this image" >&2
   done
   for package in $(sed 's/: .*//' "$work/owners" | sort -u); do
     cp "/usr/share/doc/${package%:*}/copyright" "$root/licenses/${package%:*}.copyright"
