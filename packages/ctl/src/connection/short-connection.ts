@@ -1,4 +1,4 @@
-import { connect, type Socket } from 'node:net';
+import { connect } from 'node:net';
 import {
   type ClientOptions,
   type EndpointAddress,
@@ -8,7 +8,6 @@ import {
   type TlsOptions,
 } from '@quorate/client/raw';
 import { type CallStatus, placeOf, setTimer } from '@quorate/client-core';
-import { serverNameOf } from '@quorate/go-text';
 import { callHeaders, handshake, NoResponseError, UpstreamCall } from '@quorate/grpc-server/client';
 import type { Http2ClientConnection } from '@quorate/http2';
 import type { MethodDescriptor } from '@quorate/protocol';
@@ -140,7 +139,9 @@ async function openHttp2(
   tls: TlsOptions | undefined,
   giveUp: AbortSignal,
 ): Promise<Http2ClientConnection> {
-  const socket = address.secure ? await tlsSocket(address, tls ?? {}) : connect(placeOf(address));
+  // Loaded only if needed, because Node's TLS takes as long as everything else together.
+  const secure = address.secure ? await import('./tls-socket.ts') : undefined;
+  const socket = secure?.tlsSocket(address, tls ?? {}) ?? connect(placeOf(address));
   const stop = () => socket.destroy(new Error('no longer needed'));
   const opening = handshake(socket, address.secure);
   if (giveUp.aborted) stop();
@@ -150,22 +151,4 @@ async function openHttp2(
   } finally {
     giveUp.removeEventListener('abort', stop);
   }
-}
-
-async function tlsSocket(
-  address: EndpointAddress,
-  { ca, cert, key, serverName, insecureSkipVerify }: TlsOptions,
-): Promise<Socket> {
-  // Loaded only here, because Node's TLS takes as long as everything else together.
-  const { authoritiesIn, connectTls } = await import('@quorate/go-net');
-  return connectTls({
-    ...placeOf(address),
-    servername: serverNameOf(serverName ?? address.host),
-    ALPNProtocols: ['h2'],
-    // An empty list keeps OpenSSL from reading the authorities of Node.js.
-    ca: [],
-    cert: cert && Buffer.from(cert),
-    key: key && Buffer.from(key),
-    ...(insecureSkipVerify ? { rejectUnauthorized: false } : { authorities: () => authoritiesIn(ca) }),
-  });
 }
