@@ -71,9 +71,9 @@ async function checkTakeovers(backups: Backups, history: AgreedHistory, catalog:
 }
 
 /** Whether a timeline ends where a log had no request. `timelines` has shown that its last record is gone too. */
-async function lacksStamp({ target, unloggedAt }: Backups, catalog: Catalog): Promise<boolean> {
+async function lacksStamp({ target, unloggedAt, dropsWholeLog }: Backups, catalog: Catalog): Promise<boolean> {
   const end = await readEnd(catalog, { target, format: { compression: compressionNow } });
-  if (end === undefined || end.segment.to <= 1 || !unloggedAt.has(end.segment.to)) return false;
+  if (end === undefined || end.segment.to <= 1 || !(dropsWholeLog || unloggedAt.has(end.segment.to))) return false;
   return end.summary?.stamp === undefined || end.summary.stamp.isStale === true;
 }
 

@@ -3,6 +3,7 @@ import { type BackupTarget, type Compression, FolderTarget } from '@quorate/back
 import type { BackupStorage, Member } from '@quorate/member';
 import { type SeededRandom, SimulatedDisk, type VirtualClock } from '@quorate/ports/simulated';
 import { endRevisionOf, stateBuckets, stateLine } from '../checks/restored-content.ts';
+import type { Settings } from '../run/settings.ts';
 import type { Life } from './member-life.ts';
 
 /** The longest way to a near and a far target, in milliseconds. Only a near one lets a brief leader store anything. */
@@ -26,6 +27,8 @@ export class Backups {
   readonly forgottenAt: number[] = [];
   /** The revisions at which a member started or took over a database. Its log may have had no request then. */
   readonly unloggedAt: Set<number> = new Set();
+  /** Whether members drop their whole log at each snapshot. It may then have no request at any revision. */
+  readonly dropsWholeLog: boolean;
   /** Users, roles and leases after each request, by its index in the log, and at 0 those before the first. */
   readonly states: Map<number, { readonly revision: number; readonly state: readonly string[] }> = new Map();
   /** The timelines that were begun, and whether their writers could have continued another one. */
@@ -38,7 +41,8 @@ export class Backups {
   readonly #firstRevision: number;
   readonly #latencyMsMax: number;
 
-  constructor(clock: VirtualClock, random: SeededRandom, firstRevision: number) {
+  constructor(clock: VirtualClock, random: SeededRandom, { firstRevision, catchUpEntries }: Settings) {
+    this.dropsWholeLog = catchUpEntries === 0;
     this.#firstRevision = firstRevision;
     this.#clock = clock;
     this.#random = random;

@@ -129,9 +129,7 @@ export class SimulatedCluster implements MachineHost {
     this.#once = new OnceCheck(parts.violations);
     this.#commits = new CommitCheck(parts.violations);
     this.backups =
-      parts.settings.backups > 0
-        ? new Backups(parts.clock, parts.random.fork('backups'), parts.settings.firstRevision)
-        : undefined;
+      parts.settings.backups > 0 ? new Backups(parts.clock, parts.random.fork('backups'), parts.settings) : undefined;
     this.repairs = new Repairs(parts.random.fork('repairs'));
     this.#snapshots = new SnapshotCheck(parts.clock, parts.violations, parts.settings.catchUpEntries);
     this.network = new SimulatedNetwork(parts.clock, parts.random.fork('network'), (message, fate) => {
