@@ -1,5 +1,5 @@
 import { SimulatedDisk } from '@quorate/ports/simulated';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { verifyOneBranch } from './ancestry/other-branches.ts';
 import { readCatalogs } from './catalog/catalog.ts';
 import { shortIdOf, writerOfBase } from './catalog/names.ts';
@@ -204,6 +204,23 @@ it.each(['is behind', 'has other records', 'has compacted its own'])(
     expect(await contentsOf(clone, await choicesOf(clone))).toEqual([clone.content, original.content]);
   },
 );
+
+it('nor does one that 0.4.0 has stored, without a mark', async () => {
+  const { original, clone } = await twins();
+  await backUp(original);
+  for (const key of ['of', 'the original']) original.put(key, '');
+  original.requestAt = () => undefined;
+  const { stringify } = JSON;
+  const unmarked = (value: unknown) => stringify(value, (key, part) => (key === 'isStale' ? undefined : part));
+  {
+    using _ = vi.spyOn(JSON, 'stringify').mockImplementation(unmarked);
+    await backUp(original);
+  }
+  for (let count = 0; count < 5; count++) clone.put('of', 'the clone');
+  clone.compact();
+  await backUp(clone);
+  expect(await contentsOf(clone, await choicesOf(clone))).toEqual([clone.content, original.content]);
+});
 
 /** The cluster as `backup run` sees it: without log and steps. */
 function polled({ source }: LoggedCluster): BackupSource {

@@ -97,7 +97,14 @@ export async function readSegmentEnd(timeline: Timeline, segment: Segment, readi
   const { summary, blocks } = await new SegmentReader(reading, timeline).open(segment);
   let lastRecord: BackupEntry | undefined;
   for await (const block of blocks) lastRecord = lastRecordIn([block]) ?? lastRecord;
-  return { timeline, segment, summary, lastRecord };
+  return { timeline, segment, summary: summary && withStaleMark(summary), lastRecord };
+}
+
+/** 0.4.0 marks no stamp as stale. One from before the segment's own changes is. */
+function withStaleMark(summary: Summary): Summary {
+  const { stamp, start, end } = summary;
+  const isStale = stamp !== undefined && stamp.index <= start.step && end.revision > start.revision;
+  return isStale ? { ...summary, stamp: { ...stamp, isStale } } : summary;
 }
 
 export async function relationTo(own: Member, end: SegmentEnd): Promise<Relation> {
