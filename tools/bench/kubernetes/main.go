@@ -21,8 +21,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-const allPhases = "steady,compact,lists,defrag,restart,replace,failover,most-pods,most-leases"
-const phasesAlone = "steady,compact,lists,defrag,most-pods,most-leases"
+const allPhases = "steady,compact,lists,defrag,restart,replace,failover,most-pods,most-leases,warm,most-pods,steady"
+const phasesAlone = "steady,compact,lists,defrag,most-pods,most-leases,warm,most-pods,steady"
 
 var (
 	bin       = flag.String("bin", "", "the server's program")
@@ -35,12 +35,16 @@ var (
 	podRate   = flag.Float64("pod-rate", 100, "updates of pods a second")
 	leaseRate = flag.Float64("lease-rate", 200, "updates of node leases a second")
 	seconds   = flag.Int("seconds", 15, "length of a phase")
+	warmup    = flag.Int64("warm-updates", 100000, "updates of pods in the phase warm; later phases have -warm after their names")
 	phases    = flag.String("phases", "", "what to run after the load; all but rolling and damage by default")
 	out       = flag.String("json", "", "file for the figures")
 )
 
 // How long a member may take to serve.
 const patience = 20 * time.Minute
+
+// Updates between two compactions of the phase "warm".
+const warmupStep = 25000
 
 var figures = map[string]float64{}
 
@@ -338,11 +342,26 @@ func run(c *cluster, start func(*member, string)) {
 			run.takeRequests()
 			result = run
 		},
+		// With compactions, so that the database stays about as large as it was.
+		"warm": func() {
+			for left := *warmup; left > 0; left -= warmupStep {
+				var n atomic.Int64
+				crowd(128, func() bool { return n.Add(1) <= min(left, warmupStep) }, pod.write)
+				revision := c.status(c.members[0]).Header.Revision
+				for server := range pod.watched {
+					for end := time.Now().Add(time.Minute); pod.watched[server].Load() < revision && time.Now().Before(end); {
+						time.Sleep(10 * time.Millisecond)
+					}
+				}
+				must(admin.Compact(bg, revision, clientv3.WithCompactPhysical()))
+			}
+		},
 		"rolling":     func() { c.roll(start, back) },
 		"damage":      func() { c.damage(back) },
 		"most-pods":   func() { crowded(pod, 128) },
 		"most-leases": func() { crowded(lease, 512) },
 	}
+	suffix := ""
 	for _, name := range strings.Split(*phases, ",") {
 		if _, isQuorate := c.tool(); !isQuorate && (name == "repair" || strings.HasSuffix(name, "backup")) {
 			continue
@@ -351,13 +370,16 @@ func run(c *cluster, start func(*member, string)) {
 		ctx, stop := context.WithCancel(bg)
 		var load sync.WaitGroup
 		// Nobody could respond while an only member restarts.
-		if !strings.HasPrefix(name, "most-") && (name != "restart" || *size > 1) {
+		if !strings.HasPrefix(name, "most-") && name != "warm" && (name != "restart" || *size > 1) {
 			load.Go(func() { at(ctx, *podRate, pod.write) })
 			load.Go(func() { at(ctx, *leaseRate, lease.write) })
 			load.Go(func() { at(ctx, readRate, pod.consistentRead) })
 		}
 		time.Sleep(2 * time.Second)
-		measure(c, name, all[name], func() { stop(); load.Wait() })
+		measure(c, name+suffix, all[name], func() { stop(); load.Wait() })
+		if name == "warm" {
+			suffix = "-warm"
+		}
 		time.Sleep(time.Second)
 		if strings.HasPrefix(name, "restore") {
 			remove(c.dir + "/restored")

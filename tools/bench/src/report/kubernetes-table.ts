@@ -8,7 +8,10 @@ import { layOut } from './table.ts';
 /** A row's title, and the names of the figures that it adds up. */
 type Row = readonly [title: string, ...names: string[]];
 
-const phasesWithAllMembers = ['load', 'steady', 'compact', 'lists', 'defrag', 'most-pods', 'most-leases'];
+const phasesWithAllMembers = [
+  ...['load', 'steady', 'compact', 'lists', 'defrag', 'most-pods', 'most-leases'],
+  ...['warm', 'most-pods-warm', 'steady-warm'],
+];
 
 /** These figures show the worst round, which a median would hide. */
 const worstCase = /\/(failed|longest write)$/;
@@ -19,6 +22,9 @@ const rows: readonly Row[] = [
   ['  serial part at the busiest member, µs', 'most-pods/pod write/serial'],
   ['  estimated ceiling with cores to spare, a second', 'most-pods/pod write/ceiling'],
   ['delay of pod events there, p99, ms', 'most-pods/pod event/p99'],
+  ['pod updates a second, after 100,000 of them', 'most-pods-warm/pod write/rate'],
+  ['members’ CPU per pod update there, ms', 'most-pods-warm/pod write/cpu'],
+  ['  serial part at the busiest member, µs', 'most-pods-warm/pod write/serial'],
   ['lease updates a second, at full load', 'most-leases/lease write/rate'],
   ['members’ CPU per lease update there, ms', 'most-leases/lease write/cpu'],
   ['  serial part at the busiest member, µs', 'most-leases/lease write/serial'],
@@ -26,6 +32,7 @@ const rows: readonly Row[] = [
   ['members’ CPU at a steady 300 writes/s, cores', 'steady/cores'],
   ['latency of pod updates there, p99, ms', 'steady/pod write/p99'],
   ['a member’s anonymous memory there, MiB', 'steady/peak'],
+  ['the same after 100,000 updates, MiB', 'steady-warm/peak'],
   ['the same during three full lists, MiB', 'lists/peak'],
   ['three full lists at once, s', 'lists/seconds'],
   ['latency of pod updates during a compaction, p99, ms', 'compact/pod write/p99'],
