@@ -26,5 +26,5 @@ export { defaultLimits, type Http2Limits } from './limits/http2-limits.ts';
 
 // For other byte streams.
 
-export { readSocket } from './transport/read-socket.ts';
+export { adoptChunk, readSocket } from './transport/read-socket.ts';
 export type { Transport, TransportHandler } from './transport/transport.ts';

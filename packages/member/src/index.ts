@@ -16,6 +16,7 @@ export type { DatabaseRequest } from './boot/repair/repair-options.ts';
 export type { MemberEnd, TaskName } from './replica/lifecycle.ts';
 export { type DetachedState, openDetachedState } from './replica/loop/detached-state.ts';
 export type { RaftLogWriter } from './replica/loop/raft-log-writer.ts';
+export { ownEntry, ownMessage } from './replica/loop/received-entries.ts';
 export type { MemberOptions } from './replica/member-options.ts';
 export type { PeerGate, PeerTransport, RemoteMembers } from './replica/peers/peer-transport.ts';
 export { announcedEntryKinds } from './replica/version/entry-support.ts';

@@ -18,6 +18,7 @@ export { type Knob, knob, turnKnobs } from './knob.ts';
 export { Listeners } from './listeners.ts';
 export { type LogFields, type Logger, silentLogger } from './logger.ts';
 export { listenToMarks, mark } from './mark.ts';
+export { adopt, allocateOwned, free, isFreed, type OwnedBytes, ownedTotals } from './owned-bytes.ts';
 export { Periodic } from './periodic.ts';
 export type { Random } from './random.ts';
 export { RepeatedWarning } from './repeated-warning.ts';

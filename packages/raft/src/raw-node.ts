@@ -99,6 +99,11 @@ export class RawNode {
     return this.#raft.log.committed;
   }
 
+  /** Up to this index, the node reads entries from its storage, and keeps none itself. */
+  get stableIndex(): number {
+    return this.#raft.log.unstable.offset - 1;
+  }
+
   /**
    * Advances the clock by one tick, whose length is up to the caller. Starts elections and sends heartbeats when they
    * are due.

@@ -43,7 +43,7 @@ export interface ReadBucket {
   get(key: Uint8Array, isTransient?: boolean): Uint8Array | undefined;
   /**
    * A cursor without a position; move it with `first`, `last` or `seek`. With `isTransient`, its bytes are valid only
-   * until it moves, and any other read of the database leaves it unusable until it is positioned again.
+   * until it moves, and the move of another such cursor leaves it unusable until it is positioned again.
    */
   cursor(isTransient?: boolean): Cursor;
   /**

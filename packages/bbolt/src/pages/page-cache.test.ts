@@ -14,6 +14,7 @@ const mib = 1024 * 1024;
 function writePage(cache: PageCache, id: number, allocator?: PageAllocator): void {
   const { bytes, memory } = allocator?.allocate(1) ?? { bytes: new Uint8Array(pageSize), memory: undefined };
   const words = new Uint32Array(bytes.buffer, bytes.byteOffset);
+  bytes.fill(0);
   words[0] = id;
   words[2] = leafFlag;
   const page = new Page(bytes, 1, 1, memory);
@@ -48,16 +49,17 @@ it.each([
   ['nobody has', true, () => undefined],
   ['one was read', false, (cache: PageCache) => cache.page(7, 0)],
   ['one was looked at', false, (cache: PageCache) => cache.peek(7)],
-])('the memory of written pages is used again only if nobody has seen them: %s', (_, isUsedAgain, look) => {
+])('the memory of written pages is freed only if nobody has seen them: %s', (_, isFreed, look) => {
   const cache = new PageCache(pageSize, undefined, 256 * mib);
-  const allocator = new PageAllocator(pageSize, cache.spare);
+  const allocator = new PageAllocator(pageSize);
   for (let id = 2; id < 18; id++) writePage(cache, id, allocator);
+  const buffer = cache.peekTransient(2)?.memory.buffer;
   const page = look(cache);
   // As when the hand of the clock has passed.
   if (page !== undefined) page.referenced = false;
   for (let id = 18; id < 18 + (4 * mib) / pageSize; id++) writePage(cache, id);
   expect(cache.peek(7)).toBeUndefined();
-  expect(cache.spare.take(16 * pageSize) !== undefined).toBe(isUsedAgain);
+  expect(buffer?.detached).toBe(isFreed);
 });
 
 it('transient reads of scattered small records cache only the leaves that they soon need again', async () => {

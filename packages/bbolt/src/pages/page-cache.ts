@@ -1,7 +1,7 @@
 import { assert, type DiskFile } from '@quorate/ports';
 import { DatabaseError, damagedFile } from '../database-error.ts';
 import { endsWithin, Page, pageLength } from './page.ts';
-import { memoryOf, PageAllocator, SpareMemory } from './page-memory.ts';
+import { memoryOf, PageAllocator, type PageMemory, releaseUnseen } from './page-memory.ts';
 import { SpanGuess } from './span-guess.ts';
 
 /** Memory overhead per page in bytes, for the objects around its content. */
@@ -39,16 +39,27 @@ function isLargeLeaf({ isLeaf, count }: Page): boolean {
 /**
  * The buffer that pages are read into. Most are one page long, and making their views costs as much as checking them.
  */
-function scratchOf(pageSize: number) {
+function scratchOf(pageSize: number): Scratch {
   const buffer = new ArrayBuffer(Math.max(scratchBytes, pageSize));
   const onePage = new Uint8Array(buffer, 0, pageSize);
-  return { memory: memoryOf(buffer), onePage, words: new Uint32Array(buffer, 0, pageSize / 4) };
+  return { memory: memoryOf(buffer), onePage, words: new Uint32Array(buffer, 0, pageSize / 4), leaf: undefined };
 }
+
+interface Scratch {
+  readonly memory: PageMemory;
+  readonly onePage: Uint8Array<ArrayBuffer>;
+  readonly words: Uint32Array<ArrayBuffer>;
+  /** The leaf in it, if that was read last and is still current. */
+  leaf: Page | undefined;
+}
+
+/** A transient read is a single lookup, or part of a `scan`. Neither overwrites the leaf of the other. */
+export type Transience = boolean | 'scan';
 
 /** Provides a tree with its pages. */
 export interface PageSource {
-  /** `checksum` is what its parent has for it. With `isTransient`, a leaf may be overwritten by the next call. */
-  page(id: number, checksum: number, isTransient?: boolean): Page;
+  /** `checksum` is what its parent has for it. A transient leaf may be overwritten by the next call. */
+  page(id: number, checksum: number, transience?: Transience): Page;
 }
 
 /**
@@ -66,8 +77,6 @@ export class PageCache implements PageSource {
   bytesMax: number;
   /** Called with every damaged page. */
   onDamage: ((error: DatabaseError) => void) | undefined;
-  /** Memory of pages that were written and never read. */
-  readonly spare: SpareMemory = new SpareMemory();
   /** All commits share it, so that a small one does not occupy a whole block. */
   readonly allocator: PageAllocator;
   /** For all who read pages of this file. */
@@ -87,15 +96,14 @@ export class PageCache implements PageSource {
   #unread: (Page | undefined)[] = [];
   #oldestUnread = 0;
   #unreadBytes = 0;
-  #scratch: ReturnType<typeof scratchOf> | undefined;
-  /** The leaf in `#scratch`, if it was read last and is still current. */
-  #transient: Page | undefined;
+  #scratch: Scratch | undefined;
+  #scanScratch: Scratch | undefined;
   /** The ids of leaves that were read but not cached, each at its remainder. */
   readonly #recentLeaves = new Uint32Array(recentLeavesMax);
 
   constructor(pageSize: number, file: DiskFile | undefined, bytesMax: number) {
     this.pageSize = pageSize;
-    this.allocator = new PageAllocator(pageSize, this.spare);
+    this.allocator = new PageAllocator(pageSize);
     this.guess = new SpanGuess(pageSize);
     this.#file = file;
     this.bytesMax = bytesMax;
@@ -114,22 +122,23 @@ export class PageCache implements PageSource {
   /**
    * The page with that id, read synchronously from the file if it is not cached. Throws `corrupt` or the disk's error.
    */
-  page(id: number, checksum: number, isTransient = false): Page {
+  page(id: number, checksum: number, transience: Transience = false): Page {
     const page = this.#pages.get(id);
     if (page !== undefined) {
-      if (isTransient && isLargeLeaf(page)) return page;
+      if (transience && isLargeLeaf(page)) return page;
       page.referenced = true;
       page.seen = true;
       return page;
     }
-    if (!isTransient) return this.#keep(this.#read(id, checksum));
-    if (this.#transient?.id === id) return this.#transient;
-    const read = this.#read(id, checksum);
+    if (!transience) return this.#keep(this.#read(id, checksum));
+    const scratch = this.#scratchFor(transience);
+    if (scratch.leaf?.id === id) return scratch.leaf;
+    const read = this.#read(id, checksum, scratch);
     if (!read.isLeaf || !this.#isInScratch(read)) return this.#keep(read);
     const slot = id % recentLeavesMax;
     if (this.#recentLeaves[slot] === id && !isLargeLeaf(read)) return this.#keep(read);
     this.#recentLeaves[slot] = id;
-    this.#transient = read;
+    scratch.leaf = read;
     return read;
   }
 
@@ -189,7 +198,8 @@ export class PageCache implements PageSource {
 
   /** Removes a page that has become free. */
   drop(id: number): void {
-    if (this.#transient?.id === id) this.#transient = undefined;
+    if (this.#scratch?.leaf?.id === id) this.#scratch.leaf = undefined;
+    if (this.#scanScratch?.leaf?.id === id) this.#scanScratch.leaf = undefined;
     const page = this.#pages.get(id);
     if (page !== undefined) {
       this.#remove(page);
@@ -202,7 +212,7 @@ export class PageCache implements PageSource {
     this.#unreadBytes -= page.bytes.length;
     if (!page.dropped && !(page.referenced && page.seen)) this.#remove(page);
     // Also if it has been evicted before, because large commits take all of the cache.
-    if (!page.seen) this.spare.addUnseen(page.memory);
+    if (!page.seen) releaseUnseen(page.memory);
     if (this.#oldestUnread * 2 > this.#unread.length) {
       this.#unread = this.#unread.slice(this.#oldestUnread);
       this.#oldestUnread = 0;
@@ -254,13 +264,22 @@ export class PageCache implements PageSource {
   }
 
   #isInScratch(page: Page): boolean {
-    return page.memory === this.#scratch?.memory;
+    return page.memory === this.#scratch?.memory || page.memory === this.#scanScratch?.memory;
   }
 
-  /** Reads a page from the file, into `#scratch` if it fits, and reports damage to `onDamage`. */
-  #read(id: number, checksum: number): Page {
+  #scratchFor(transience: Transience): Scratch {
+    if (transience === 'scan') {
+      this.#scanScratch ??= scratchOf(this.pageSize);
+      return this.#scanScratch;
+    }
+    this.#scratch ??= scratchOf(this.pageSize);
+    return this.#scratch;
+  }
+
+  /** Reads a page from the file, into `scratch` if it fits, and reports damage to `onDamage`. */
+  #read(id: number, checksum: number, scratch = this.#scratchFor(false)): Page {
     try {
-      return this.#readFromFile(id, checksum);
+      return this.#readFromFile(id, checksum, scratch);
     } catch (cause) {
       if (!(cause instanceof DatabaseError)) throw cause;
       const error = damagedFile(this.#file?.path, cause.message, { cause });
@@ -269,14 +288,13 @@ export class PageCache implements PageSource {
     }
   }
 
-  #readFromFile(id: number, checksum: number): Page {
+  #readFromFile(id: number, checksum: number, scratch: Scratch): Page {
     const { pageSize, highWater } = this;
     if (id < 2 || id >= highWater || this.#file === undefined) {
       throw new DatabaseError('corrupt', `page ${id} is referred to, but there are only pages 2 to ${highWater - 1}`);
     }
-    this.#transient = undefined;
-    this.#scratch ??= scratchOf(pageSize);
-    const { memory, onePage, words } = this.#scratch;
+    scratch.leaf = undefined;
+    const { memory, onePage, words } = scratch;
     const { span } = this.guess;
     const first = span === 1 ? onePage : new Uint8Array(memory.buffer, 0, span * pageSize);
     const readBytes = this.#readInto(first, id, 0, pageSize);

@@ -1,47 +1,23 @@
+import { isFreed } from '@quorate/ports';
 import { SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import { Database } from '../database.ts';
-import { memoryOf, PageAllocator, SpareMemory } from './page-memory.ts';
+import { memoryOf, PageAllocator, releaseUnseen } from './page-memory.ts';
 
 const pageSize = 4096;
 
-it('a block is used again once all of its pages were dropped unseen', () => {
-  const spare = new SpareMemory();
-  const first = new PageAllocator(pageSize, spare);
-  const pages = Array.from({ length: 32 }, () => first.allocate(1));
-  for (const { memory } of pages.slice(1)) spare.addUnseen(memory);
-  const second = new PageAllocator(pageSize, spare);
-  const { buffer } = second.allocate(1).memory;
-  expect(buffer).toBe(pages[31]?.memory.buffer);
-  expect(spare.take(16 * pageSize)).toBeUndefined();
+it('a block is freed once all of its pages were dropped unseen', () => {
+  const allocator = new PageAllocator(pageSize);
+  const pages = Array.from({ length: 32 }, () => allocator.allocate(1));
+  for (const { memory } of pages.slice(1)) releaseUnseen(memory);
+  expect(pages.map(({ bytes }) => isFreed(bytes))).toEqual(pages.map((_, at) => at >= 16));
 });
 
-it('the memory of a page with overflow is used again for one of the same size', () => {
-  const spare = new SpareMemory();
-  const allocator = new PageAllocator(pageSize, spare);
-  const { memory } = allocator.allocate(5);
-  spare.addUnseen(memory);
-  expect(allocator.allocate(4).memory.buffer).not.toBe(memory.buffer);
-  expect(allocator.allocate(5).memory.buffer).toBe(memory.buffer);
-  expect(allocator.allocate(5).memory.buffer).not.toBe(memory.buffer);
-});
-
-it('blocks of a size that is no longer written make room for others', () => {
-  const spare = new SpareMemory();
-  for (let block = 0; block < 1000; block++) spare.addUnseen(memoryOf(new ArrayBuffer(4 * pageSize)));
-  spare.addUnseen(memoryOf(new ArrayBuffer(5 * pageSize)));
-  expect(spare.take(5 * pageSize)).toBeDefined();
-});
-
-it('few blocks wait to be used again', () => {
-  const spare = new SpareMemory();
-  for (let block = 0; block < 1000; block++) {
-    const memory = memoryOf(new ArrayBuffer(16 * pageSize), 16);
-    for (let page = 0; page < 16; page++) spare.addUnseen(memory);
-  }
-  let blocks = 0;
-  while (spare.take(16 * pageSize) !== undefined) blocks++;
-  expect(blocks).toBe(128);
+it('a page with overflow is freed by itself, but not memory that the allocator does not own', () => {
+  const [own, other] = [new PageAllocator(pageSize).allocate(5).memory, memoryOf(new ArrayBuffer(5 * pageSize))];
+  releaseUnseen(own);
+  releaseUnseen(other);
+  expect([own.buffer.detached, other.buffer.detached]).toEqual([true, false]);
 });
 
 it.each([1000, 10_000])('values of %i bytes that were read stay intact, whatever is written later', async (bytes) => {

@@ -1,6 +1,7 @@
 import type { Cursor } from '../api/bucket.ts';
 import { DatabaseError } from '../database-error.ts';
 import type { Page } from '../pages/page.ts';
+import type { Transience } from '../pages/page-cache.ts';
 import type { Node } from './node.ts';
 import { circle, depthMax, type Tree } from './tree.ts';
 
@@ -10,7 +11,7 @@ import { circle, depthMax, type Tree } from './tree.ts';
  */
 export class TreeCursor implements Cursor {
   readonly #tree: Tree;
-  readonly #isTransient: boolean;
+  readonly #transience: Transience;
   readonly #path: (Page | Node)[] = [];
   readonly #indexes: number[] = [];
   #leaf: Page | Node | undefined;
@@ -20,7 +21,7 @@ export class TreeCursor implements Cursor {
 
   constructor(tree: Tree, isTransient = false) {
     this.#tree = tree;
-    this.#isTransient = isTransient;
+    this.#transience = isTransient && 'scan';
   }
 
   first(): boolean {
@@ -113,7 +114,7 @@ export class TreeCursor implements Cursor {
       if (this.#path.length > depthMax) {
         throw circle(this.#tree.rootId);
       }
-      at = tree.childOf(at, index, this.#isTransient);
+      at = tree.childOf(at, index, this.#transience);
     }
     this.#leaf = at;
     if (key !== undefined) {
@@ -166,7 +167,7 @@ export class TreeCursor implements Cursor {
     }
     path.length = depth + 1;
     indexes.length = depth + 1;
-    let at = this.#tree.childOf(path[depth] as Page | Node, indexes[depth] as number, this.#isTransient);
+    let at = this.#tree.childOf(path[depth] as Page | Node, indexes[depth] as number, this.#transience);
     while (!at.isLeaf) {
       const index: number = step === 1 ? 0 : at.count - 1;
       path.push(at);
@@ -174,7 +175,7 @@ export class TreeCursor implements Cursor {
       if (path.length > depthMax) {
         throw circle(this.#tree.rootId);
       }
-      at = this.#tree.childOf(at, index, this.#isTransient);
+      at = this.#tree.childOf(at, index, this.#transience);
     }
     this.#leaf = at;
     this.#index = step === 1 ? 0 : at.count - 1;

@@ -3,7 +3,7 @@ import { decodeBucketHeader } from '../format/bucket-header.ts';
 import { bucketHeaderBytes } from '../format/layout.ts';
 import type { Meta } from '../format/meta.ts';
 import { Page } from '../pages/page.ts';
-import type { PageSource } from '../pages/page-cache.ts';
+import type { PageSource, Transience } from '../pages/page-cache.ts';
 import type { Node } from './node.ts';
 
 /** What all trees of one transaction share. */
@@ -89,13 +89,13 @@ export class Tree {
     return this.rootPage();
   }
 
-  childOf(parent: Page | Node, index: number, isTransient = false): Page | Node {
-    return this.pageUnder(parent, index, isTransient);
+  childOf(parent: Page | Node, index: number, transience: Transience = false): Page | Node {
+    return this.pageUnder(parent, index, transience);
   }
 
   /** The page of the file that an element of a branch refers to. */
-  protected pageUnder(parent: Page | Node, index: number, isTransient = false): Page {
-    return this.context.pages.page(parent.child(index), parent.childChecksum(index), isTransient);
+  protected pageUnder(parent: Page | Node, index: number, transience: Transience = false): Page {
+    return this.context.pages.page(parent.child(index), parent.childChecksum(index), transience);
   }
 
   /** The value of a key; undefined if there is none or the key is a bucket's name. */

@@ -3,7 +3,7 @@ import { compareKeys } from '../format/keys.ts';
 import { trailerBytes } from '../format/page-trailer.ts';
 import type { FreedPage } from '../pages/free-pages.ts';
 import { Page } from '../pages/page.ts';
-import type { PageCache } from '../pages/page-cache.ts';
+import type { PageCache, Transience } from '../pages/page-cache.ts';
 import { Node } from './node.ts';
 import { circle, depthMax, Tree, type TreeContext, type TreeRoot } from './tree.ts';
 
@@ -59,15 +59,15 @@ export class WritableTree extends Tree {
     return this.root ?? this.rootPage();
   }
 
-  override childOf(parent: Page | Node, index: number, isTransient = false): Page | Node {
+  override childOf(parent: Page | Node, index: number, transience: Transience = false): Page | Node {
     if (!(parent instanceof Node)) {
-      return this.pageUnder(parent, index, isTransient);
+      return this.pageUnder(parent, index, transience);
     }
     const changed = parent.changedChildren[index];
-    if (changed instanceof Page) {
+    if (changed instanceof Page && !(transience && changed.isLeaf)) {
       changed.seen = true;
     }
-    return changed ?? this.pageUnder(parent, index, isTransient);
+    return changed ?? this.pageUnder(parent, index, transience);
   }
 
   override get(key: Uint8Array, isTransient = false): Uint8Array | undefined {
@@ -77,7 +77,7 @@ export class WritableTree extends Tree {
       return this.getUnder(this.rootPage(), key, isTransient);
     }
     while (!node.isLeaf) {
-      const child = this.childOf(node, node.childIndexFor(key));
+      const child = this.childOf(node, node.childIndexFor(key), isTransient);
       if (child instanceof Page) {
         return this.getUnder(child, key, isTransient);
       }

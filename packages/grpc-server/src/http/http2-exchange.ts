@@ -70,13 +70,13 @@ class Http2Exchange implements StreamHandler<ServerStream> {
     this.#stream.reset(ErrorCode.NoError);
   }
 
-  onData(_stream: ServerStream, bytes: Uint8Array, endStream: boolean): void {
+  onData(_stream: ServerStream, bytes: Uint8Array, endStream: boolean, isLent = false): void {
     this.#remoteEnded ||= endStream;
     if (this.#answered) {
       this.#drain(bytes.length);
       return;
     }
-    if (bytes.length > 0) this.#received.push(bytes);
+    if (bytes.length > 0) this.#received.push(isLent ? Buffer.from(bytes) : bytes);
     this.#wakeReader();
   }
 

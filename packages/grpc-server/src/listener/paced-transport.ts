@@ -1,7 +1,8 @@
-import type { Transport, TransportHandler } from '@quorate/http2';
+import { adoptChunk, type Transport, type TransportHandler } from '@quorate/http2';
+import { free } from '@quorate/ports';
 import type { Account, Task, Turns } from '@quorate/scheduler';
 
-/** An HTTP/2 connection whose input is processed in turns. */
+/** An HTTP/2 connection whose input is processed in turns. It takes over the chunks, lends them on, and frees them. */
 export class PacedTransport implements Transport, Task {
   readonly account: Account;
   readonly #transport: Transport;
@@ -47,7 +48,11 @@ export class PacedTransport implements Transport, Task {
   step(): boolean {
     if (this.#isPaused) return false;
     const chunk = this.#chunks.shift();
-    if (chunk !== undefined) this.#handler?.onData(chunk);
+    if (chunk !== undefined) {
+      const owned = adoptChunk(chunk);
+      this.#handler?.onData(chunk, owned !== undefined);
+      if (owned !== undefined) free(owned);
+    }
     if (this.#chunks.length > 0) return !this.#isPaused;
     if (this.#hasEnded) this.#handler?.onEnd();
     else if (this.#isHeld && !this.#isPaused) this.#resume();

@@ -54,6 +54,11 @@ export class MessageReader {
     };
   }
 
+  /** Copies what is left of the last chunk. */
+  settle(): void {
+    this.#buffer.settle();
+  }
+
   /** Discards everything received. */
   clear(): void {
     this.#buffer.clear();

@@ -6,6 +6,7 @@ import {
   type ServerStream,
   type StreamHandler,
 } from '@quorate/http2';
+import { copyWithRoom } from '@quorate/protocol/wire';
 import { type Gate, limits, type Place } from '@quorate/scheduler';
 import { CompressedOutput } from '../message/compressed-output.ts';
 import { decompress, type Encoding } from '../message/compression.ts';
@@ -68,6 +69,8 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
   #reader: MessageReader | undefined = undefined;
   #pump: StreamPump | undefined = undefined;
   #remoteEnded = false;
+  /** The memory of the data that is being received, if that is only lent. */
+  #lent: ArrayBufferLike | undefined = undefined;
   /** A message is being decompressed. The result waits in `#unpacked` until it is read. */
   #unpacking = false;
   #unpacked: Uint8Array | undefined = undefined;
@@ -104,12 +107,12 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
     if (endStream) this.#pump.run();
   }
 
-  onData(stream: ServerStream, bytes: Uint8Array, endStream: boolean): void {
+  onData(stream: ServerStream, bytes: Uint8Array, endStream: boolean, isLent = false): void {
     this.#remoteEnded = endStream;
     if (this.ended) {
       if (!endStream) stream.consumed(bytes.length);
-    } else if (endStream && this.#reader === undefined && this.#pump === undefined) this.#receiveWhole(bytes);
-    else this.#receivePart(bytes);
+    } else if (endStream && this.#reader === undefined && this.#pump === undefined) this.#receiveWhole(bytes, isLent);
+    else this.#receivePart(bytes, isLent);
   }
 
   onTrailers(): void {
@@ -127,12 +130,13 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
   }
 
   /** The usual case: the whole request is in one frame, which also ends the stream. */
-  #receiveWhole(bytes: Uint8Array): void {
+  #receiveWhole(bytes: Uint8Array, isLent: boolean): void {
     const length = bytes.length < prefixBytes ? -1 : readPrefixLength(bytes, 0);
     if (length === bytes.length - prefixBytes && bytes[0] === 0 && length <= this.core.receiveBytesMax) {
-      runUnary(this, viewOf(bytes, prefixBytes, length));
+      const raw = viewOf(bytes, prefixBytes, length);
+      runUnary(this, isLent ? copyWithRoom(raw) : raw);
     } else {
-      this.#receivePart(bytes);
+      this.#receivePart(bytes, isLent);
     }
   }
 
@@ -141,8 +145,9 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
    * If it were held until messages are complete, a connection's large messages could fill the window and block one
    * another.
    */
-  #receivePart(bytes: Uint8Array): void {
+  #receivePart(bytes: Uint8Array, isLent: boolean): void {
     this.#reader ??= new MessageReader(new ReceiveBuffer(this.#connection.memory), this.core.receiveBytesMax);
+    if (isLent) this.#lent = bytes.buffer;
     try {
       this.#reader.push(bytes);
       this.#stream.stored(bytes.length);
@@ -152,6 +157,8 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
     } catch (error) {
       this.fail(error);
     }
+    if (isLent) this.#reader.settle();
+    this.#lent = undefined;
   }
 
   /** Runs a unary call once its request has arrived. */
@@ -179,8 +186,9 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
     }
     this.#leaveLargeMessages();
     if (this.registered.definition.kind === 'unary' && this.#reader?.pendingBytes !== 0) throw missingRequest();
-    if (!message.compressed) return message.bytes;
-    const bytes = decompress(message.bytes, this.#encoding, this.core.receiveBytesMax);
+    const own = message.bytes.buffer === this.#lent ? copyWithRoom(message.bytes) : message.bytes;
+    if (!message.compressed) return own;
+    const bytes = decompress(own, this.#encoding, this.core.receiveBytesMax);
     if (bytes instanceof Uint8Array) return bytes;
     this.#unpack(bytes);
     return undefined;
@@ -254,6 +262,10 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
       framedParts(message),
       closingTrailers(undefined, this.trailingMetadata),
     );
+  }
+
+  whenTaken(onTaken: () => void): void {
+    if (this.#encoding === 'identity') this.#stream.whenTaken(onTaken);
   }
 
   protected override deliver(message: EncodedMessage): boolean {

@@ -182,7 +182,7 @@ export abstract class Http2Connection<Stream extends StreamState = StreamState> 
     this.streams.announceWindow();
     this.#watchdog.watch();
     this.#transport.start({
-      onData: (chunk) => this.receive(chunk),
+      onData: (chunk, isLent) => this.receive(chunk, isLent),
       onDrain: () => this.#onDrain(),
       onEnd: () => this.#onEnd(),
       onClose: (error) => this.#onClose(error),
@@ -193,12 +193,13 @@ export abstract class Http2Connection<Stream extends StreamState = StreamState> 
    * Processes bytes as if the transport had delivered them. For a listener that has read the first bytes to detect the
    * protocol.
    */
-  receive(chunk: Uint8Array): void {
+  receive(chunk: Uint8Array, isLent = false): void {
     if (this.#closed) return;
     this.#bytesReceived += chunk.length;
     try {
       this.frames.receive(
         chunk instanceof Buffer ? chunk : Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength),
+        isLent,
       );
     } catch (error) {
       this.#fail(error);

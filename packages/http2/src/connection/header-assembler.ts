@@ -58,6 +58,6 @@ export class HeaderAssembler {
   #add(fragment: Buffer): void {
     this.#bytes += fragment.length;
     if (this.#bytes > this.#blockBytesMax) throw new FloodError('header_block');
-    this.#parts.push(fragment);
+    this.#parts.push(Buffer.from(fragment));
   }
 }

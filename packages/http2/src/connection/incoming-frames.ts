@@ -80,6 +80,8 @@ export class IncomingFrames implements FrameSink {
   #dataFramesSeen = 0;
   /** A bandwidth probe waits for its response. */
   #owesProbe = false;
+  /** Whether the frames that are being read are valid only until their handlers return. */
+  #isLent = false;
 
   /** `prefaceExpected`: whether the client's preface precedes the first frame. */
   constructor(context: FramesContext, prefaceExpected: boolean) {
@@ -104,8 +106,9 @@ export class IncomingFrames implements FrameSink {
   }
 
   /** Processes the next bytes. Throws errors that end the connection. */
-  receive(chunk: Buffer): void {
-    this.#reader.read(chunk, this.#prefaceBytes < clientPreface.length ? this.#readPreface(chunk) : 0);
+  receive(chunk: Buffer, isLent: boolean): void {
+    this.#isLent = isLent;
+    this.#reader.read(chunk, this.#prefaceBytes < clientPreface.length ? this.#readPreface(chunk) : 0, isLent);
   }
 
   #readPreface(chunk: Buffer): number {
@@ -220,7 +223,7 @@ export class IncomingFrames implements FrameSink {
     }
     stream.unconsumed += length;
     if (endStream) stream.remoteEnded = true;
-    stream.tellData(bytes.subarray(from, to), endStream);
+    stream.tellData(bytes.subarray(from, to), endStream, this.#isLent);
     if (endStream) this.#streams.remoteSideDone(stream);
   }
 
@@ -352,7 +355,11 @@ export class IncomingFrames implements FrameSink {
     if (streamId !== 0) throw protocolError('GOAWAY on a stream', '6.8');
     if (end - start < 8) throw frameSizeError(`GOAWAY of ${end - start} bytes`, '6.8');
     this.#takeControlFrame();
-    this.#rules.onGoAway(readUint31(bytes, start), readUint32(bytes, start + 4), bytes.subarray(start + 8, end));
+    this.#rules.onGoAway(
+      readUint31(bytes, start),
+      readUint32(bytes, start + 4),
+      Buffer.from(bytes.subarray(start + 8, end)),
+    );
   }
 
   /** Priorities are ignored (RFC 9113 section 5.3.2), but malformed frames are still refused. */

@@ -4,7 +4,7 @@ import { ErrorCode } from '../frame/http2-error.ts';
 import { encodeHeaderBlock } from '../hpack/header-block.ts';
 import { outcome } from '../scripted/outcome.ts';
 import { goAwayCodes, RawClient, resets } from '../scripted/raw-client.ts';
-import { dataFrame, frame, headersFrame, requestFields } from '../scripted/raw-frames.ts';
+import { dataFrame, frame, headersFrame, requestFields, windowUpdate } from '../scripted/raw-frames.ts';
 
 const response = [[':status', '200']] as const;
 
@@ -189,4 +189,45 @@ it('the handler learns when data waits for the client’s window or for the tran
   blocked.transport.takesWrites = false;
   blocked.exchange(frame(FrameType.Ping, 0, 0, '12345678'));
   expect(blocked.waits).toBe(1);
+});
+
+it('a request is read from chunks that are only lent, wherever they are cut', () => {
+  const block = encodeHeaderBlock(requestFields).bytes;
+  const body = 'a body of some length '.repeat(20);
+  const bytes = Buffer.concat([
+    frame(FrameType.Headers, 0, 1, block.subarray(0, 9)),
+    frame(FrameType.Continuation, Flag.EndHeaders, 1, block.subarray(9)),
+    dataFrame(1, body, true),
+  ]);
+  for (let cut = 1; cut < bytes.length; cut++) {
+    const client = RawClient.ready();
+    for (const chunk of [new Uint8Array(bytes.subarray(0, cut)), new Uint8Array(bytes.subarray(cut))]) {
+      client.connection.receive(chunk, true);
+      chunk.buffer.transfer(0);
+    }
+    const [request] = client.requests;
+    expect([request?.headers.path, request?.body.toString()]).toEqual([
+      Object.fromEntries(requestFields)[':path'],
+      body,
+    ]);
+  }
+});
+
+it('a stream says when it has let go of data: at once, when the window opens, or at a reset', () => {
+  const client = RawClient.ready();
+  const { stream } = client.open(1);
+  const taken: number[] = [];
+  stream.respond(response, false);
+  for (const length of [100, 70_000, 200_000]) {
+    stream.sendData(new Uint8Array(length), false);
+    stream.whenTaken(() => taken.push(length));
+  }
+  client.exchange();
+  expect(taken).toEqual([100]);
+  client.exchange(windowUpdate(0, 70_100 - 65_535 - 1), windowUpdate(1, 100_000));
+  expect(taken).toEqual([100]);
+  client.exchange(windowUpdate(0, 1));
+  expect(taken).toEqual([100, 70_000]);
+  stream.reset(ErrorCode.Cancel);
+  expect(taken).toEqual([100, 70_000, 200_000]);
 });

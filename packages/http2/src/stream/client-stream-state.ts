@@ -14,8 +14,8 @@ export class ClientStreamState extends StreamState {
     this.handler = handler;
   }
 
-  tellData(bytes: Uint8Array, endStream: boolean): void {
-    this.handler.onData(this, bytes, endStream);
+  tellData(bytes: Uint8Array, endStream: boolean, isLent: boolean): void {
+    this.handler.onData(this, bytes, endStream, isLent);
   }
 
   tellTrailers(trailers: readonly HeaderField[]): void {

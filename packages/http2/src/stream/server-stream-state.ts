@@ -31,8 +31,8 @@ export class ServerStreamState extends StreamState implements ServerStream {
     this.sendTrailers(trailers);
   }
 
-  tellData(bytes: Uint8Array, endStream: boolean): void {
-    this.handler?.onData(this, bytes, endStream);
+  tellData(bytes: Uint8Array, endStream: boolean, isLent: boolean): void {
+    this.handler?.onData(this, bytes, endStream, isLent);
   }
 
   tellTrailers(trailers: readonly HeaderField[]): void {

@@ -57,6 +57,8 @@ export abstract class StreamState implements Http2Stream {
   parts: Uint8Array[] | undefined = undefined;
   partIndex = 0;
   partOffset = 0;
+  /** Who waits for the queue to let go of parts, each with the `queueProgress` at which it has. */
+  #lenders: { readonly end: number; readonly onTaken: () => void }[] | undefined = undefined;
   trailers: OutgoingHeaders | undefined = undefined;
   /** The stream is in the scheduler's list of streams that can send. */
   ready = false;
@@ -76,7 +78,7 @@ export abstract class StreamState implements Http2Stream {
   }
 
   /** These methods report the peer's actions to the handler. */
-  abstract tellData(bytes: Uint8Array, endStream: boolean): void;
+  abstract tellData(bytes: Uint8Array, endStream: boolean, isLent: boolean): void;
   abstract tellTrailers(trailers: readonly HeaderField[]): void;
   abstract tellReset(code: ErrorCode): void;
   abstract tellWritable(): void;
@@ -99,6 +101,19 @@ export abstract class StreamState implements Http2Stream {
     if (this.writable) return true;
     this.owesWritable = true;
     return false;
+  }
+
+  whenTaken(onTaken: () => void): void {
+    if (this.queuedBytes === 0) onTaken();
+    else {
+      this.#lenders ??= [];
+      this.#lenders.push({ end: this.queueProgress + this.queuedBytes, onTaken });
+    }
+  }
+
+  #tellLenders(progress: number): void {
+    const lenders = this.#lenders;
+    while (lenders?.[0] !== undefined && lenders[0].end <= progress) lenders.shift()?.onTaken();
   }
 
   sendTrailers(trailers: OutgoingHeaders): void {
@@ -146,6 +161,7 @@ export abstract class StreamState implements Http2Stream {
     this.queuedBytes = 0;
     this.trailers = undefined;
     this.owesWritable = false;
+    this.#tellLenders(Number.POSITIVE_INFINITY);
   }
 
   /** Copies `length` bytes from the front of the queue to `target` and removes them. */
@@ -167,6 +183,7 @@ export abstract class StreamState implements Http2Stream {
     this.queueProgress += length;
     if (this.queuedBytes > 0) this.#compact(parts);
     else this.#restart(parts);
+    this.#tellLenders(this.queueProgress);
   }
 
   /** Removes parts that were sent from the list once they are most of it. */

@@ -24,6 +24,8 @@ export interface Http2Stream {
    * everything queued in a turn is sent in one write. Returns `writable`.
    */
   sendData(data: Uint8Array | readonly Uint8Array[], endStream: boolean): boolean;
+  /** Calls `onTaken` once the stream refers to none of the data queued so far. It must not use the stream. */
+  whenTaken(onTaken: () => void): void;
   /** Ends this side with trailers, after all queued data. */
   sendTrailers(trailers: OutgoingHeaders): void;
   /** Ends both sides immediately and drops queued data. The handler gets no more callbacks. */
@@ -64,10 +66,10 @@ export type ClientStream = Http2Stream;
 export interface StreamHandler<Stream extends Http2Stream> {
   /**
    * Data has arrived. It may be empty if `endStream` is set. `bytes` is a view of the transport's chunk and may be kept
-   * as long as needed, which keeps the whole chunk alive. Return credit with `stream.consumed`, except after
-   * `endStream`.
+   * as long as needed, which keeps the whole chunk alive. Only a transport that lends its chunks sets `isLent`:
+   * then copy what you keep. Return credit with `stream.consumed`, except after `endStream`.
    */
-  onData(stream: Stream, bytes: Uint8Array, endStream: boolean): void;
+  onData(stream: Stream, bytes: Uint8Array, endStream: boolean, isLent?: boolean): void;
   /** The peer has ended its side with trailers. */
   onTrailers(stream: Stream, trailers: readonly HeaderField[]): void;
   /**

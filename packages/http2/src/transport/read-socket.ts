@@ -1,4 +1,13 @@
 import type { Socket } from 'node:net';
+import { adopt, knob, type OwnedBytes } from '@quorate/ports';
+
+/** Copying what is needed of a shorter chunk, and freeing it, would cost more than the garbage collector does. */
+const adoptedBytesMin = knob('adoptedBytesMin', 4096, 1);
+
+/** Takes over a chunk from a socket, for its only reader. Undefined if it is not worth freeing, or may not be freed. */
+export function adoptChunk(chunk: Uint8Array): OwnedBytes | undefined {
+  return chunk.length >= adoptedBytesMin.max ? adopt(chunk) : undefined;
+}
 
 /**
  * Like `socket.on('data', onData)`, for the only reader of a socket. While the socket flows, chunks go straight from

@@ -1,7 +1,10 @@
 /** Events that a transport reports to its connection. Set once, by the connection's constructor. */
 export interface TransportHandler {
-  /** Bytes have arrived. The connection may keep views of `chunk`, so the transport must not modify it afterwards. */
-  onData(chunk: Uint8Array): void;
+  /**
+   * Bytes have arrived. The connection may keep views of `chunk`, so the transport must not modify it afterwards. With
+   * `isLent`, it is valid only during the call, which all handlers of the connection's streams must expect.
+   */
+  onData(chunk: Uint8Array, isLent?: boolean): void;
   /** Everything passed to `write` has been sent on. Called only after a `write` has returned false. */
   onDrain(): void;
   /** The peer will send no more, but may still read. */

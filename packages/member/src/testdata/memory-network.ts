@@ -3,6 +3,7 @@ import { RaftMessage } from '@quorate/protocol';
 import type { PeerHandler, SnapshotBody } from '@quorate/protocol/conventions';
 import { announcedEntryKinds } from '../replica/version/entry-support.ts';
 import type { PeerTransport } from '../replica/peers/peer-transport.ts';
+import { ownMessage } from '../replica/loop/received-entries.ts';
 
 /** Carries messages between members of one process, as bytes; links can be cut. */
 export class MemoryNetwork {
@@ -64,14 +65,14 @@ export class MemoryNetwork {
   }
 
   deliver(from: bigint, message: RaftMessage): void {
-    if (this.intercept?.(message)) return;
+    if (this.intercept?.(RaftMessage.decode(RaftMessage.encode(message)))) return;
     if (!this.isConnected(from, message.to)) {
       this.#handlers.get(from)?.reportUnreachable(message.to);
       return;
     }
     const bytes = RaftMessage.encode(message);
     this.#clock.setTimer(1, () => {
-      if (this.isConnected(from, message.to)) this.#handlers.get(message.to)?.receive(RaftMessage.decode(bytes));
+      if (this.isConnected(from, message.to)) this.#handlers.get(message.to)?.receive(ownMessage(RaftMessage.decode(bytes)));
     });
   }
 

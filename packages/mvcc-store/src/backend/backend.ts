@@ -1,6 +1,7 @@
 import type { Database, FetchOptions, ReadTransaction, WriteBucket } from '@quorate/bbolt';
 import { type Clock, type Failpoints, knob, mark, type Timer } from '@quorate/ports';
 import { RequestError } from '@quorate/protocol';
+import { RecordArena } from './record-arena.ts';
 
 /** The top-level buckets of etcd's database. */
 export const bucketNames = [
@@ -71,11 +72,13 @@ export interface BackendOptions {
  */
 export class Backend {
   readonly database: Database;
+  /** The memory of the records that the store writes to the bucket `key`. */
+  readonly records: RecordArena = new RecordArena();
   /** Follows what is stored besides keys: leases, users, alarms, members. */
   stateListener: StateListener | undefined;
   /** Called when a record is missing or has the wrong size, although its page is intact. */
   damageListener: ((error: Error) => void) | undefined;
-  /** Called with each record of a key as it is written: the record's key and value. It must not change them. */
+  /** Called with each record of a key as it is written: the record's key and value. It only borrows them. */
   recordListener: ((key: Uint8Array, value: Uint8Array) => void) | undefined;
   /** Called with each value that is written to the bucket `meta`, such as the revision of a compaction. */
   metaListener: ((key: Uint8Array, value: Uint8Array) => void) | undefined;
@@ -177,7 +180,7 @@ export class Backend {
 
   /**
    * A bucket for reading, including uncommitted changes. Get it again in each turn, because a commit invalidates the
-   * object. Write with {@link put} and {@link delete}.
+   * object, and the {@link records} that were not kept. Write with {@link put} and {@link delete}.
    */
   bucket(name: BackendBucket): WriteBucket {
     const known = this.#buckets.get(name);
@@ -189,7 +192,9 @@ export class Backend {
   }
 
   get(name: BackendBucket, key: Uint8Array): Uint8Array | undefined {
-    return this.bucket(name).get(key);
+    const value = this.bucket(name).get(key);
+    if (name === 'key' && value !== undefined) this.records.keep(value);
+    return value;
   }
 
   /** Whether reading a record that is not in memory makes everything else wait for the disk. See {@link fetch}. */
@@ -371,6 +376,8 @@ export class Backend {
       this.#buckets.clear();
       failpoints?.passes?.('beforeStartDBTxn');
       this.#transaction = this.database.beginWrite();
+      // Only now is it certain that the transaction has ended. One that cannot commit still serves reads.
+      this.records.committed();
       failpoints?.passes?.('afterStartDBTxn');
       this.#makeRoom();
       await durable;

@@ -131,7 +131,7 @@ export class RangeCursor {
       return kv !== undefined;
     }
     if (!this.#isLatestShown(state, entry)) return false;
-    const cached = state.cachedLatest(entry);
+    const cached = state.cachedLatest(entry, true);
     if (cached === undefined) chunk.addStored(entries.main(entry), entries.sub(entry), entries.valueBytes(entry));
     else {
       chunk.add(cached);

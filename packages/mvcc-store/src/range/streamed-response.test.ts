@@ -219,11 +219,10 @@ it.each([false, true])('a response continues in a database from the leader; comp
   expect(causesOf(response)).toEqual(isCompacted ? [expect.stringContaining('is compacted')] : []);
 });
 
-it('chunks stay intact as long as their readers say that they hold them, and their memory is used again', async () => {
+it('chunks stay intact as long as their readers say that they hold them, and are freed afterwards', async () => {
   const opened = await filledStore();
   const whole = expected(opened);
   const blocks = new Set<ArrayBufferLike>();
-  let partsRead = 0;
   const readHolding = async (heldBytes: number) => {
     const response = await begin(opened, everything);
     const copies: Buffer[] = [];
@@ -231,7 +230,6 @@ it('chunks stay intact as long as their readers say that they hold them, and the
     const bytesHeld = () => held.reduce((bytes, { length }) => bytes + length, 0);
     for (let chunk = await response.read(0); chunk; chunk = await response.read(bytesHeld())) {
       for (const part of chunk) blocks.add(part.buffer);
-      partsRead += chunk.length;
       held.push(...chunk);
       while (bytesHeld() > heldBytes) copies.push(Buffer.from(held.shift() as Uint8Array));
     }
@@ -239,7 +237,7 @@ it('chunks stay intact as long as their readers say that they hold them, and the
   };
   const results = await settle(opened.clock, Promise.all([0, 70_000, 700_000].map(readHolding)));
   expect(results.map((result) => result.equals(whole))).toEqual([true, true, true]);
-  expect(blocks.size).toBeLessThan(partsRead / 2);
+  expect([...blocks].filter(({ byteLength }) => byteLength > 0).length).toBeLessThan(blocks.size / 2);
 });
 
 it.each([false, true])('values in the file are streamed intact while pages are reused; slow disk: %s', async (slow) => {

@@ -1,26 +1,22 @@
+import { allocateOwned, free, type OwnedBytes } from '@quorate/ports';
 import { writeVarint } from '@quorate/protocol/wire';
 
 export const blockBytes = 64 * 1024;
 
-/** Blocks kept for later chunks of any response: enough for four chunks. */
-const spareBlocksMax = 36;
-
 /** A tag and a length. */
 const fieldStart = new Uint8Array(11);
 
-const spareBlocks: Uint8Array[] = [];
-
 /**
- * Copies a streamed response into blocks of memory, and reuses those that its reader has let go of. New memory for each
- * chunk would cost more in page faults and garbage collection than it takes to read and encrypt the chunk.
+ * Copies a streamed response into blocks of memory, and frees those that its reader has let go of. As garbage, they
+ * would cost more in page faults and garbage collection than it takes to read and encrypt the chunk.
  */
 export class ChunkWriter {
   /** The blocks of the chunk that is being written. All but the last are full. */
-  #blocks: Uint8Array[] = [];
+  #blocks: OwnedBytes[] = [];
   /** The length of that chunk so far. */
   chunkBytes = 0;
   /** Blocks that the reader may still refer to, oldest first, each with the offset in the response at which it ends. */
-  readonly #lent: { readonly block: Uint8Array; readonly end: number }[] = [];
+  readonly #lent: { readonly block: OwnedBytes; readonly end: number }[] = [];
   #offset = 0;
 
   write(bytes: Uint8Array): void {
@@ -39,7 +35,7 @@ export class ChunkWriter {
   reserve(length: number): number {
     this.chunkBytes += length;
     while (this.#blocks.length * blockBytes < this.chunkBytes) {
-      this.#blocks.push(spareBlocks.pop() ?? new Uint8Array(Buffer.allocUnsafeSlow(blockBytes).buffer));
+      this.#blocks.push(allocateOwned(blockBytes));
     }
     return this.chunkBytes - length;
   }
@@ -72,7 +68,7 @@ export class ChunkWriter {
     else {
       for (let lent = this.#lent[0]; lent && lent.end <= this.#offset - heldBytes; lent = this.#lent[0]) {
         this.#lent.shift();
-        if (spareBlocks.length < spareBlocksMax) spareBlocks.push(lent.block);
+        free(lent.block);
       }
     }
   }

@@ -1,5 +1,4 @@
 import { emptyBytes, KeyValue } from '@quorate/protocol';
-import { slabAllocator } from '@quorate/protocol/wire';
 import { allocateResponse } from '../result/allocate-response.ts';
 
 /** Reused for every encoding, to avoid allocations. */
@@ -21,12 +20,6 @@ const transientMemory: Allocator = {
     return transient.subarray(0, length);
   },
 };
-
-/**
- * Memory for records that nobody needs after the next commit. Sharing a buffer makes them much cheaper: a request can
- * delete a million keys.
- */
-export const passingMemory: Allocator = { allocate: slabAllocator(256 * 1024) };
 
 /** Encodes a version into memory from the allocator. */
 export function encodeVersion(
@@ -64,8 +57,8 @@ export function encodeKeyOnly(
 }
 
 /** The database's record of a deletion, which holds only the key. */
-export function encodeTombstone(key: Uint8Array): Uint8Array {
-  return encodeVersion(passingMemory, key, 0, 0, 0, emptyBytes, 0n);
+export function encodeTombstone(memory: Allocator, key: Uint8Array): Uint8Array {
+  return encodeVersion(memory, key, 0, 0, 0, emptyBytes, 0n);
 }
 
 /** The KeyValue that a delete event carries. */

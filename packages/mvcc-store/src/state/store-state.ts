@@ -60,7 +60,7 @@ export class StoreState {
     states.set(backend, this);
     this.backend = backend;
     this.index = index;
-    this.values = new ValueCache(valueCacheBytesMax);
+    this.values = new ValueCache(valueCacheBytesMax, backend.records);
   }
 
   /** Makes a revision the latest, once all its records are written. `sum` is that of their CRCs. */
@@ -73,13 +73,13 @@ export class StoreState {
 
   /** The encoded KeyValue of a key's latest version. If `isTransient`, it is valid only until the next read. */
   readLatest(entry: number, isTransient = false): Uint8Array {
-    return this.cachedLatest(entry) ?? this.#readStoredLatest(entry, isTransient);
+    return this.cachedLatest(entry, isTransient) ?? this.#readStoredLatest(entry, isTransient);
   }
 
-  /** The same if it is in memory, otherwise undefined. */
-  cachedLatest(entry: number): Uint8Array | undefined {
+  /** The same if it is in memory, otherwise undefined. If `isTransient`, it is valid until the next commit. */
+  cachedLatest(entry: number, isTransient = false): Uint8Array | undefined {
     const { entries } = this.index;
-    return this.values.at(entries.valueAt(entry), entries.valueBytes(entry));
+    return this.values.at(entries.valueAt(entry), entries.valueBytes(entry), isTransient);
   }
 
   /**
@@ -89,7 +89,7 @@ export class StoreState {
   storedKeyAt(entry: number, revision: number): Uint8Array | undefined {
     const { entries } = this.index;
     if (entries.main(entry) <= revision) {
-      if (entries.isDeleted(entry) || this.cachedLatest(entry) !== undefined) return undefined;
+      if (entries.isDeleted(entry) || this.cachedLatest(entry, true) !== undefined) return undefined;
       return revisionKey(entries.main(entry), entries.sub(entry));
     }
     const position = entries.positionAt(entry, revision);
@@ -107,6 +107,7 @@ export class StoreState {
     const kv = this.values.allocate(stored.length);
     kv.set(stored);
     entries.setValue(entry, this.values.allocatedAt, kv.length);
+    this.backend.records.keep(kv);
     return kv;
   }
 
@@ -180,7 +181,7 @@ export class StoreState {
 
   /**
    * Calls `visit` for each record from a revision and `firstSub` on, in order, until it returns false. With
-   * `isTransient`, it must neither keep the bytes nor read the database, and the pages stay out of the cache.
+   * `isTransient`, it must not keep the bytes, may read the database only by key, and the pages stay out of the cache.
    *
    * @throws StoreError `corrupt` at a gap in the history, which would make a watcher miss an event, or at a record
    *   that cannot be decoded
@@ -207,7 +208,9 @@ export class StoreState {
         lastMain = main;
         lastSub = sub;
       }
-      if (!visit(key, this.checked(main, subOf(key), cursor.value))) return;
+      const kv = this.checked(main, subOf(key), cursor.value);
+      if (!isTransient) this.backend.records.keep(kv);
+      if (!visit(key, kv)) return;
     }
     this.#requireLast(lastMain, lastSub);
     if (lastMain < this.revision) throw this.missing(lastMain + 1, 0);
@@ -247,7 +250,10 @@ export class StoreState {
     writeRevisionKey(scratchKey, main, sub);
     const isCopied = !isTransient && bytes <= copiedRecordBytesMax;
     const kv = this.backend.bucket('key').get(scratchKey, isTransient || isCopied);
-    if (kv?.length === bytes) return this.checked(main, sub, isCopied ? withoutPage(kv) : kv);
+    if (kv?.length === bytes) {
+      if (!isTransient && !isCopied) this.backend.records.keep(kv);
+      return this.checked(main, sub, isCopied ? withoutPage(kv) : kv);
+    }
     const shown = entry === undefined ? '' : ` of the key ${JSON.stringify(keyText(this.index.entries.key(entry)))}`;
     const problem = kv === undefined ? 'is not in it' : `has ${kv.length} bytes instead of ${bytes}`;
     throw this.#damaged(`revision ${main}/${sub}${shown} ${problem}`);

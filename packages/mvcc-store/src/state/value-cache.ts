@@ -1,3 +1,5 @@
+import type { RecordArena } from '../backend/record-arena.ts';
+
 /** Small values share chunks of this size, which saves a buffer per value. */
 const chunkBytes = 64 * 1024;
 /** Larger values get their own buffer, so that at most a quarter of a chunk stays unused among values of one size. */
@@ -19,6 +21,8 @@ interface Chunk {
   readonly buffer: ArrayBuffer;
   /** Versions in it that have not been released. */
   versions: number;
+  /** A reader may refer to it for any length of time. */
+  isKept: boolean;
 }
 
 /**
@@ -28,6 +32,7 @@ interface Chunk {
  */
 export class ValueCache {
   readonly #bytesMax: number;
+  readonly #arena: RecordArena;
   /** By number, oldest first. */
   readonly #chunks = new Map<number, Chunk>();
   #chunksMade = 0;
@@ -41,7 +46,8 @@ export class ValueCache {
   #allocatedAt = 0;
   #misses = 0;
 
-  constructor(bytesMax: number) {
+  constructor(bytesMax: number, arena: RecordArena) {
+    this.#arena = arena;
     this.#bytesMax = bytesMax;
   }
 
@@ -86,10 +92,16 @@ export class ValueCache {
     return this.#allocatedAt;
   }
 
-  /** The `length` bytes allocated at an address; undefined if they have been evicted. */
-  at(allocatedAt: number, length: number): Uint8Array | undefined {
+  /** The `length` bytes allocated at an address; undefined if they have been evicted. If `isTransient`, they are valid until the next commit. */
+  at(allocatedAt: number, length: number, isTransient = false): Uint8Array | undefined {
     const chunk = this.#chunks.get(Math.floor(allocatedAt / chunkBytes));
-    return chunk === undefined ? undefined : new Uint8Array(chunk.buffer, allocatedAt % chunkBytes, length);
+    if (chunk === undefined) return undefined;
+    const bytes = new Uint8Array(chunk.buffer, allocatedAt % chunkBytes, length);
+    if (!isTransient && !chunk.isKept) {
+      chunk.isKept = true;
+      this.#arena.keep(bytes);
+    }
+    return bytes;
   }
 
   /** Call this when the version at an address is no longer the latest. Its bytes remain valid for current readers. */
@@ -100,8 +112,7 @@ export class ValueCache {
   }
 
   #addChunk(length: number): Chunk {
-    const buffer = Buffer.allocUnsafeSlow(length).buffer as ArrayBuffer;
-    const added: Chunk = { buffer, versions: 0 };
+    const added: Chunk = { buffer: this.#arena.allocateBlock(length), versions: 0, isKept: false };
     this.#chunks.set(++this.#chunksMade, added);
     this.#keptBytes += length;
     // An iterator of the map would first step over all the entries that were deleted.
@@ -115,6 +126,7 @@ export class ValueCache {
   #drop(number: number, chunk: Chunk): void {
     this.#chunks.delete(number);
     this.#keptBytes -= chunk.buffer.byteLength;
+    this.#arena.release(chunk.buffer);
     // Drop this reference too, or the memory would not be freed.
     if (chunk === this.#open) this.#open = undefined;
   }

@@ -327,7 +327,7 @@ export class Store {
   /**
    * Calls `visit` with each record from `revision` on, in order and as stored in the database, until it returns false.
    * Used to catch watchers up. The first `firstSub` records of that revision are left out. With `isTransient`,
-   * `visit` must neither keep the bytes nor read the database.
+   * `visit` must not keep the bytes, and may read the database only by key.
    */
   visitHistory(
     revision: number,

@@ -126,6 +126,7 @@ export class HistorySection {
   close(): void {
     this.finish();
     this.gathering.close();
+    for (const set of this.#sets?.values() ?? []) set.clear();
   }
 
   /** The next watcher to serve, and the set with its events if there are any; undefined once all have been served. */

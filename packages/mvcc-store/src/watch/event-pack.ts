@@ -1,6 +1,7 @@
-import { knob } from '@quorate/ports';
+import { assert, isFreed, knob } from '@quorate/ports';
 import { type PackedEvents, unpackEvents } from '@quorate/protocol/conventions';
 import { delimitedSize, tagOf, wireType, writeBytes, writeVarint } from '@quorate/protocol/wire';
+import { EventMemory } from './event-memory.ts';
 import type { HeldRevision } from './held-revision.ts';
 import type { WatchEvent } from './watch-event.ts';
 
@@ -55,9 +56,21 @@ export class Delivery implements PackedEvents {
   /** The revision of the last event. */
   readonly lastRevision: number;
   readonly tail: Tail | undefined;
+  /** Whoever keeps the parts beyond the life of their pack retains this. */
+  readonly memory: EventMemory;
+  readonly release: () => void;
   #unpacked: readonly Uint8Array[] | undefined;
 
-  constructor(parts: readonly Uint8Array[], count: number, byteLength: number, lastRevision: number, tail?: Tail) {
+  constructor(
+    memory: EventMemory,
+    parts: readonly Uint8Array[],
+    count: number,
+    byteLength: number,
+    lastRevision: number,
+    tail?: Tail,
+  ) {
+    this.memory = memory;
+    this.release = memory.release;
     this.parts = parts;
     this.count = count;
     this.byteLength = byteLength;
@@ -78,10 +91,11 @@ export class Delivery implements PackedEvents {
  * garbage collector. A large event that several packs get is a part of its own, which they share.
  */
 export class EventPack {
+  readonly #memory = new EventMemory();
   readonly #parts: Uint8Array[] = [];
   readonly #marks: Mark[] = [];
   /** Follows the parts, and has this many bytes in use. */
-  #block = noBlock;
+  #block: Uint8Array = noBlock;
   #used = 0;
   #tail: Tail | undefined;
   #count = 0;
@@ -99,6 +113,7 @@ export class EventPack {
    * and all further events are only measured, unless they are in memory anyway.
    */
   add(event: WatchEvent, prevKv: Uint8Array | undefined, overflow?: Overflow): number {
+    assert(!isFreed(event.kv) && (prevKv === undefined || !isFreed(prevKv)), 'an event is packed before it is freed');
     const size = sizeOf(event, prevKv);
     const bytes = 1 + delimitedSize(size);
     const form = prevKv === undefined ? 0 : 1;
@@ -112,7 +127,8 @@ export class EventPack {
     } else if (event.isPacked && bytes >= sharedEventBytes.max) {
       event.shared ??= [];
       if (event.shared[form] === undefined) {
-        event.shared[form] = allocate(bytes);
+        // It has no single owner, so the garbage collector frees it.
+        event.shared[form] = new Uint8Array(Buffer.allocUnsafeSlow(bytes).buffer);
         memory += write(event.shared[form], 0, size, event, prevKv);
       }
       this.#endPart();
@@ -136,10 +152,18 @@ export class EventPack {
     if (first === undefined) return undefined;
     if (revision > first.revision) {
       const mark = this.#marks.find((candidate) => candidate.revision >= revision);
-      return mark && this.#from(mark);
+      if (mark === undefined) return undefined;
+      // A slow client is charged only for its own parts.
+      this.#memory.disown();
+      return this.#from(mark);
     }
     this.#whole ??= this.#from(first);
     return this.#whole;
+  }
+
+  /** Call it once, when no more deliveries are taken. Those that were not retained are gone then. */
+  release(): void {
+    this.#memory.release();
   }
 
   #from({ part, offset, count, byteLength }: Mark): Delivery {
@@ -148,19 +172,19 @@ export class EventPack {
     if (offset === parts[0]?.length) parts.shift();
     else if (offset > 0) parts[0] = (parts[0] as Uint8Array).subarray(offset);
     const { revision } = this.#marks.at(-1) as Mark;
-    return new Delivery(parts, this.#count - count, this.#byteLength - byteLength, revision, this.#tail);
+    return new Delivery(this.#memory, parts, this.#count - count, this.#byteLength - byteLength, revision, this.#tail);
   }
 
   /**
    * Returns the bytes that it has allocated. The first block has none to spare, because most packs have one event.
-   * Large ones grow slowly, because the collector runs by the bytes that were allocated, used or not.
+   * Large ones grow slowly, because the budget counts the bytes that were allocated, used or not.
    */
   #makeRoom(bytes: number): number {
     if (this.#block.length - this.#used >= bytes) return 0;
     this.#endPart();
     const copied = this.#copiedBytes;
     const wanted = Math.min(2 * copied, Math.max(smallBlockBytes, copied / 4), eventPartBytes.max);
-    this.#block = allocate(bytes * Math.max(1, Math.floor(wanted / bytes)));
+    this.#block = this.#memory.allocate(bytes * Math.max(1, Math.floor(wanted / bytes)));
     return this.#block.length;
   }
 
@@ -176,10 +200,6 @@ export class EventPack {
     this.#marks.push({ revision, part, offset: this.#used, count: this.#count, byteLength: this.#byteLength });
     return markBytes;
   }
-}
-
-function allocate(bytes: number): Uint8Array<ArrayBuffer> {
-  return new Uint8Array(Buffer.allocUnsafeSlow(bytes).buffer);
 }
 
 /** The size of an `mvccpb.Event`. */

@@ -107,24 +107,21 @@ export class HistoryReader {
     return backend.fetch('key', { keys, isTransient: true });
   }
 
-  /** Looking up a previous version would overwrite the record that it is for. */
-  get #isTransient(): boolean {
-    return this.#fanOut.watchers.previousCount === 0;
-  }
-
   /** Calls `visit` with the next records until it returns false, without moving on. */
   #visit(visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean): void {
     if (this.#only === undefined)
-      this.#store.visitHistory(this.revision, visit, { firstSub: this.sub, isTransient: this.#isTransient });
+      this.#store.visitHistory(this.revision, visit, { firstSub: this.sub, isTransient: true });
     else this.#visitPlaces(this.#only.places, visit);
   }
 
   #visitPlaces(places: readonly RecordPlace[], visit: (recordKey: Uint8Array, kv: Uint8Array) => boolean): void {
     const bucket = this.#state.backend.bucket('key');
+    // Looking up a previous version would overwrite the record that it is for.
+    const isTransient = this.#fanOut.watchers.previousCount === 0;
     for (let at = places.length - 1; at >= 0; at--) {
       const place = places[at] as RecordPlace;
       const key = keyOfPlace(place);
-      if (!visit(key, this.#state.checked(place.main, place.sub, bucket.get(key, this.#isTransient)))) return;
+      if (!visit(key, this.#state.checked(place.main, place.sub, bucket.get(key, isTransient)))) return;
     }
   }
 

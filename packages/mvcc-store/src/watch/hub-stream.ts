@@ -89,7 +89,7 @@ export class HubStream implements WatchSource, WatcherStream, Keeper {
   }
 
   offer(watcher: Watcher, offer: Offer): Outcome {
-    const { parts, tail } = offer.delivery;
+    const { parts, tail, memory } = offer.delivery;
     if (tail?.held.isReadable === false) return 'missed';
     if (!this.isPaused) {
       this.#hand(watcher, offer);
@@ -98,6 +98,7 @@ export class HubStream implements WatchSource, WatcherStream, Keeper {
     assert(!this.#kept.has(watcher), 'a watcher that is set aside is offered no events');
     if (this.#context.waiting.keep(this, parts)) {
       tail?.held.retain();
+      memory.retain();
       this.#kept.set(watcher, offer);
     }
     return 'missed';
@@ -163,6 +164,8 @@ export class HubStream implements WatchSource, WatcherStream, Keeper {
   #hand(watcher: Watcher, { delivery, revision, nextRevision, isStreamed }: Offer): void {
     const { sink } = this;
     watcher.nextRevision = nextRevision;
+    // For the sink, which may keep the events.
+    delivery.memory.retain();
     let takesMore: boolean;
     if (isStreamed && sink.streamedEvents !== undefined) {
       takesMore = sink.streamedEvents(watcher.id, revision, new StreamedDelivery(this.#context, watcher, delivery));
@@ -178,6 +181,7 @@ export class HubStream implements WatchSource, WatcherStream, Keeper {
     if (this.#kept.size === 0) this.#nextKept = undefined;
     this.#context.waiting.release(this, delivery.parts, this.#kept.size > 0);
     delivery.tail?.held.release();
+    delivery.release();
   }
 
   #catchUpStalled(): void {

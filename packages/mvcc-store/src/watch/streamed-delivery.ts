@@ -38,8 +38,11 @@ export class StreamedDelivery implements StreamedEvents, Keeper {
   /** The next record of the tail. */
   #sub: number;
   #isClosed = false;
+  /** Memory that the client may still refer to, oldest first, each with the offset in the delivery at which it ends. */
+  #lent: { readonly release: () => void; readonly end: number }[];
 
-  constructor(context: DeliveryContext, watcher: Watcher, { parts, tail, byteLength, count }: Delivery) {
+  /** Takes over one hold on the delivery's memory. */
+  constructor(context: DeliveryContext, watcher: Watcher, { parts, tail, byteLength, count, release }: Delivery) {
     mark('a watcher takes its events in chunks');
     this.byteLength = byteLength;
     this.count = count;
@@ -50,12 +53,14 @@ export class StreamedDelivery implements StreamedEvents, Keeper {
     this.#parts = parts.toReversed();
     this.#unreadBytes = byteLength;
     this.#sub = tail?.sub ?? 0;
+    this.#lent = [{ release, end: byteLength - (tail?.byteLength ?? 0) }];
     tail?.held.retain();
     if (context.waiting.keep(this, parts)) this.#shared = parts;
     else this.evict();
   }
 
-  async read(wholeEvents = false): Promise<readonly Uint8Array[] | undefined> {
+  async read(wholeEvents = false, heldBytes?: number): Promise<readonly Uint8Array[] | undefined> {
+    this.#reclaim(heldBytes);
     if (this.#unreadBytes === 0) return void this.close();
     const bytesMax = Math.min(chunkBytesMax.max, Math.max(firstChunkBytes.max, this.byteLength - this.#unreadBytes));
     const excessBytes = this.#parts.length === 0 ? (this.#tail?.largestBytes ?? 0) : 0;
@@ -76,8 +81,20 @@ export class StreamedDelivery implements StreamedEvents, Keeper {
   evict(): void {
     const { store, clock, account } = this.#context;
     this.#unshare();
+    // From here on the client is charged only for what it has not taken.
+    this.#lent = [];
     this.#holding = store.sharing.responses.holdingOf(account);
     clock.nextTurn(() => this.#charge());
+  }
+
+  /** A client that does not say what it holds may keep all that it has taken. */
+  #reclaim(heldBytes: number | undefined): void {
+    const takenBytes = this.byteLength - this.#unreadBytes;
+    if (heldBytes === undefined) {
+      if (takenBytes > 0) this.#lent = [];
+      return;
+    }
+    while (this.#lent[0] !== undefined && this.#lent[0].end <= takenBytes - heldBytes) this.#lent.shift()?.release();
   }
 
   #unshare(): void {
@@ -94,7 +111,10 @@ export class StreamedDelivery implements StreamedEvents, Keeper {
     if (this.#isClosed) throw new StoreError('closed');
     const tail = this.#parts.length === 0 ? this.#tail : undefined;
     const chunk = tail ? yield* this.#readTail(tail, bytesMax) : this.#takeParts(bytesMax, wholeEvents);
-    for (const part of chunk) this.#unreadBytes -= part.length;
+    for (const part of chunk) {
+      assert(part.length > 0, 'events are not freed before they are taken');
+      this.#unreadBytes -= part.length;
+    }
     if (this.#parts.length === 0) this.#unshare();
     this.#charge();
     return chunk;
@@ -144,6 +164,8 @@ export class StreamedDelivery implements StreamedEvents, Keeper {
     if (!isAsMeasured && held.revision <= held.floor) throw new StoreError('compacted');
     assert(isAsMeasured, 'the events of a revision are as long as was measured');
     this.#sub = reader.revision === held.revision ? reader.sub : Number.MAX_SAFE_INTEGER;
-    return (pack.since(held.revision) as Delivery).parts;
+    const { parts, release } = pack.since(held.revision) as Delivery;
+    this.#lent.push({ release, end: this.byteLength - this.#unreadBytes + pack.byteLength });
+    return parts;
   }
 }

@@ -164,10 +164,14 @@ export class WatcherSet {
     return bytes;
   }
 
+  /** Releases the events. */
   clear(): void {
     this.revisions.length = 0;
     this.eventCount = 0;
-    for (const variant of this.#variants) variant.pack = undefined;
+    for (const variant of this.#variants) {
+      variant.pack?.release();
+      variant.pack = undefined;
+    }
   }
 
   /** The next events that a watcher wants; undefined if there are none. Watchers with the same get the same object. */

@@ -3,7 +3,7 @@ import { knob } from '@quorate/ports';
 import { KeyValue } from '@quorate/protocol';
 import { revisionKey, tombstoneKey } from '@quorate/protocol/conventions';
 import { recordCostBytes } from '../hash/range-hashes.ts';
-import { encodeDeleted, encodeTombstone, encodeVersion, passingMemory } from '../state/key-value.ts';
+import { encodeDeleted, encodeTombstone, encodeVersion } from '../state/key-value.ts';
 import type { StoreState } from '../state/store-state.ts';
 import { WorkSlice } from '../state/work-slice.ts';
 import type { LeaseKeeper } from '../store/store-options.ts';
@@ -105,7 +105,7 @@ export class Writing {
 
   /** Puts a key. `entry` is its entry, or 0 if it has none. `bytes` and `value` are copied. */
   put(entry: number, bytes: Uint8Array, value: Uint8Array, lease: bigint): void {
-    const { index, values } = this.#state;
+    const { index, values, backend } = this.#state;
     const main = this.revision;
     const sub = this.changes.length;
     const { entries } = index;
@@ -114,7 +114,7 @@ export class Writing {
     const version = isAlive ? entries.version(entry) + 1 : 1;
     const before = isAlive ? this.#before(entry) : undefined;
     const isCached = values.admitsWrite(sub, isAlive && before === undefined);
-    const kv = encodeVersion(isCached ? values : passingMemory, bytes, created, main, version, value, lease);
+    const kv = encodeVersion(isCached ? values : backend.records, bytes, created, main, version, value, lease);
     this.#store(revisionKey(main, sub), kv);
     let written = entry;
     if (entry === 0) {
@@ -151,7 +151,7 @@ export class Writing {
     const sub = this.changes.length;
     const bytes = index.entries.keyView(entry);
     const before = this.#before(entry);
-    this.#store(tombstoneKey(main, sub), encodeTombstone(bytes));
+    this.#store(tombstoneKey(main, sub), encodeTombstone(this.#state.backend.records, bytes));
     this.#state.values.release(index.entries.valueAt(entry));
     index.delete(entry, main, sub);
     index.meters?.addLatest(entry);
@@ -163,7 +163,7 @@ export class Writing {
   #before(entry: number): Uint8Array | undefined {
     if (this.changes.length >= keptPreviousVersions.max || this.#state.index.entries.main(entry) >= this.revision)
       return undefined;
-    return this.#state.cachedLatest(entry);
+    return this.#state.cachedLatest(entry, true);
   }
 }
 

@@ -38,6 +38,11 @@ export interface PackedEvents {
   readonly parts: readonly Uint8Array[];
   readonly byteLength: number;
   readonly count: number;
+  /**
+   * A sink that no longer refers to the parts may say so, once for each time that it got them. Their memory is then
+   * freed sooner.
+   */
+  readonly release?: () => void;
 }
 
 /** Events in the same encoding, whose bytes are read as the client takes them. */
@@ -46,9 +51,10 @@ export interface StreamedEvents {
   readonly count: number;
   /**
    * The next chunk, in consecutive parts; undefined after the last one. Call it when the client has taken the previous
-   * chunk. With `wholeEvents`, no event extends over two parts. If it rejects, the stream cannot go on.
+   * chunk. With `wholeEvents`, no event extends over two parts. A caller that refers only to the last `heldBytes` of the
+   * earlier chunks may say so, and the rest is freed. If it rejects, the stream cannot go on.
    */
-  read(wholeEvents?: boolean): Promise<readonly Uint8Array[] | undefined>;
+  read(wholeEvents?: boolean, heldBytes?: number): Promise<readonly Uint8Array[] | undefined>;
   /** Releases what the rest holds. Must be called in any case. */
   close(): void;
 }

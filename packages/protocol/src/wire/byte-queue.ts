@@ -1,5 +1,5 @@
 import { emptyBytes, loopBytesMax } from './bytes.ts';
-import { offerRoom } from './room-around.ts';
+import { offerRoom, roomBytes } from './room-around.ts';
 
 /** Initial size of a buffer for bytes that arrive in pieces. */
 const bufferBytesMin = 64;
@@ -12,8 +12,12 @@ const promisedFactorMax = 8;
 
 /** From this length on, a piece gets a buffer with room for more, because copying it again would take longer. */
 const longPieceBytes = 16 * 1024;
-/** Enough for the id and the user's name that the log adds to a request. */
-const roomBytes = 64;
+
+/** Where a queue gathers pieces, if it may free them. */
+export interface QueueMemory<Bytes extends Uint8Array = Uint8Array> {
+  allocate(length: number): Bytes;
+  free(bytes: Bytes): void;
+}
 
 /**
  * A queue for bytes that arrive in chunks of any size and are read in pieces of known length:
@@ -30,6 +34,14 @@ export class ByteQueue {
   #tail: Uint8Array = emptyBytes;
   #tailStart = 0;
   #expected = 0;
+  readonly #memory: QueueMemory | undefined;
+  /** The head that has the last piece. */
+  #spent: Uint8Array | undefined;
+
+  /** With `memory`, a piece is only lent until the next one is asked for. */
+  constructor(memory?: QueueMemory) {
+    this.#memory = memory;
+  }
 
   /** Number of bytes in the queue. */
   get length(): number {
@@ -50,6 +62,8 @@ export class ByteQueue {
 
   /** Returns a view of the next `length` bytes without removing them; undefined if there are not enough yet. */
   peek(length: number): Uint8Array | undefined {
+    if (this.#spent !== undefined) this.#memory?.free(this.#spent);
+    this.#spent = undefined;
     const gathered = this.#headEnd - this.#headStart;
     if (gathered === 0 && this.#tailStart + length <= this.#tail.length) {
       return this.#tail.subarray(this.#tailStart, this.#tailStart + length);
@@ -64,7 +78,7 @@ export class ByteQueue {
 
   /**
    * Removes and returns the next `length` bytes; undefined if there are not enough yet. The result is a view that
-   * remains valid and must not be modified.
+   * must not be modified.
    */
   take(length: number): Uint8Array | undefined {
     const piece = this.peek(length);
@@ -72,7 +86,7 @@ export class ByteQueue {
     this.#expected = 0;
     if (this.#headStart === this.#headEnd) this.#tailStart += length;
     else {
-      if (length >= longPieceBytes && length === this.#headEnd) offerRoom(piece.buffer);
+      if (length >= longPieceBytes && length === this.#headEnd && !this.#memory) offerRoom(piece.buffer);
       this.#headStart += length;
     }
     if (this.#headStart === this.#headEnd) this.#dropHead();
@@ -110,8 +124,10 @@ export class ByteQueue {
     const expected = Math.max(needed, Math.min(wanted, needed * promisedFactorMax));
     const copied = this.#headEnd - this.#headStart;
     const room = wanted >= longPieceBytes ? roomBytes : 0;
-    const larger = new Uint8Array(Math.max(expected, copied * 2, bufferBytesMin) + room);
+    const length = Math.max(expected, copied * 2, bufferBytesMin) + room;
+    const larger = this.#memory?.allocate(length) ?? new Uint8Array(length);
     larger.set(this.#head.subarray(this.#headStart, this.#headEnd));
+    if (this.#head !== emptyBytes) this.#memory?.free(this.#head);
     this.#headEnd -= this.#headStart;
     this.#headStart = 0;
     this.#head = larger;
@@ -119,6 +135,7 @@ export class ByteQueue {
 
   /** Releases the buffer, so that an idle queue uses no memory. */
   #dropHead(): void {
+    if (this.#memory && this.#head !== emptyBytes) this.#spent = this.#head;
     this.#head = emptyBytes;
     this.#headStart = 0;
     this.#headEnd = 0;

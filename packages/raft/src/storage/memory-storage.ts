@@ -39,8 +39,8 @@ export class MemoryStorage implements Storage {
   entries(low: number, high: number, bytesMax: number): Entry[] {
     if (low <= this.#compactedIndex) throw new RaftError('COMPACTED');
     if (high > this.lastIndex() + 1) throw new RaftError('UNAVAILABLE');
-    const start = low - this.#packedIndex - 1;
-    const end = high - this.#packedIndex - 1;
+    const start = low - this.packedIndex - 1;
+    const end = high - this.packedIndex - 1;
     if (start >= 0) return this.#entries.slice(start, start + fittingCount(this.#entries, start, end, bytesMax));
     const entries: Entry[] = [];
     for (let index = low, bytes = 0; index < high; index++) {
@@ -53,19 +53,19 @@ export class MemoryStorage implements Storage {
   }
 
   #entryAt(index: number): Entry {
-    if (index > this.#packedIndex) return this.#entries[index - this.#packedIndex - 1] as Entry;
+    if (index > this.packedIndex) return this.#entries[index - this.packedIndex - 1] as Entry;
     return this.#packed.copy(index - this.#compactedIndex - 1, index, this.#endOf(index - 1), this.#endOf(index));
   }
 
-  /** The last entry that is packed or compacted. */
-  get #packedIndex(): number {
+  /** Up to this index, the storage no longer refers to the entries that were appended: they are copied or compacted. */
+  get packedIndex(): number {
     return this.#compactedIndex + this.#packed.length;
   }
 
   term(index: number): number | undefined {
     if (index === this.#compactedIndex) return this.#compactedTerm;
-    if (index <= this.#packedIndex) return this.#packed.term(index - this.#compactedIndex - 1);
-    return this.#entries[index - this.#packedIndex - 1]?.term;
+    if (index <= this.packedIndex) return this.#packed.term(index - this.#compactedIndex - 1);
+    return this.#entries[index - this.packedIndex - 1]?.term;
   }
 
   firstIndex(): number {
@@ -109,7 +109,7 @@ export class MemoryStorage implements Storage {
   /** Stores term, vote and commit index. */
   setHardState(hardState: HardState): void {
     this.#hardState = hardState;
-    const packedIndex = this.#packedIndex;
+    const { packedIndex } = this;
     let offset = this.#endOf(packedIndex);
     if (this.#endOf(hardState.commit) - offset < unpackedLogBytes.max) return;
     for (const entry of this.#entries.splice(0, hardState.commit - packedIndex)) {
@@ -160,7 +160,7 @@ export class MemoryStorage implements Storage {
     const term = this.term(index);
     if (term === undefined) throw new RaftError('UNAVAILABLE');
     this.#compactedEnd = this.#endOf(index);
-    this.#entries = this.#entries.slice(Math.max(0, index - this.#packedIndex));
+    this.#entries = this.#entries.slice(Math.max(0, index - this.packedIndex));
     this.#packed.dropFirst(index - this.#compactedIndex, this.#compactedEnd);
     this.#ends = this.#ends.slice(index - this.#compactedIndex);
     this.#compactedIndex = index;

@@ -1,4 +1,4 @@
-import { knob } from '@quorate/ports';
+import { allocateOwned, free, knob, type OwnedBytes } from '@quorate/ports';
 import type { Entry } from '@quorate/protocol';
 
 const logBlockBytes = knob('logBlockBytes', 64 * 1024, 128);
@@ -7,7 +7,7 @@ const logBlockBytes = knob('logBlockBytes', 64 * 1024, 128);
 type Header = Pick<Entry, 'term' | 'type'>;
 
 /**
- * A sequence of entries whose data is copied back to back into blocks that are used again. Entries that stay in memory
+ * A sequence of entries whose data is copied back to back into blocks. Entries that stay in memory
  * for seconds as objects of their own reach the old generation, and every few dozen megabytes of them would cost a full
  * garbage collection.
  *
@@ -15,12 +15,9 @@ type Header = Pick<Entry, 'term' | 'type'>;
  */
 export class PackedEntries {
   #headers: Header[] = [];
-  readonly #blocks: Uint8Array[] = [];
+  readonly #blocks: OwnedBytes[] = [];
   /** The offset at which the first block begins. */
   #start = 0;
-  /** Dropped blocks: at most as many as were filled between the last two drops, since as many will be needed again. */
-  #spare: Uint8Array[] = [];
-  #blocksAfterDrop = 0;
 
   get length(): number {
     return this.#headers.length;
@@ -38,7 +35,7 @@ export class PackedEntries {
     for (let done = 0; done < data.length;) {
       const position = offset + done - this.#start;
       const number = Math.floor(position / logBlockBytes.max);
-      this.#blocks[number] ??= this.#spare.pop() ?? new Uint8Array(logBlockBytes.max);
+      this.#blocks[number] ??= allocateOwned(logBlockBytes.max);
       const length = Math.min(data.length - done, logBlockBytes.max - (position % logBlockBytes.max));
       const part = length === data.length ? data : data.subarray(done, done + length);
       this.#blocks[number].set(part, position % logBlockBytes.max);
@@ -66,9 +63,7 @@ export class PackedEntries {
     this.#headers = this.#headers.slice(count);
     const blocks = this.length === 0 ? this.#blocks.length : Math.floor((end - this.#start) / logBlockBytes.max);
     this.#start += blocks * logBlockBytes.max;
-    const filled = this.#blocks.length - this.#blocksAfterDrop;
-    this.#spare = this.#spare.concat(this.#blocks.splice(0, blocks)).slice(0, filled);
-    this.#blocksAfterDrop = this.#blocks.length;
+    for (const block of this.#blocks.splice(0, blocks)) free(block);
   }
 
   /** Keeps only the first `count` entries. */

@@ -1,5 +1,5 @@
 import { crc32c } from '@quorate/crc32c';
-import { knob } from '@quorate/ports';
+import { allocateOwned, free, knob, type OwnedBytes } from '@quorate/ports';
 import { Entry } from '@quorate/protocol';
 import { alignmentBytes, frameBytes, RecordType, WriteMark } from './record-type.ts';
 
@@ -7,8 +7,8 @@ import { alignmentBytes, frameBytes, RecordType, WriteMark } from './record-type
 const varint32Bytes = 5;
 /** Maximum overhead of a record around its data: frame, type, checksum, length and padding. */
 const overheadBytesMax = frameBytes + 2 + (1 + varint32Bytes) + (1 + varint32Bytes) + alignmentBytes;
-/** Larger buffers are not reused for the next batch, so that a single burst does not keep memory allocated forever. */
-const keptBytesMax = 4 * 1024 * 1024;
+/** Batches under load differ in size by up to this factor. */
+const unusedFactorMax = 16;
 const walBufferBytes = knob('walBufferBytes', 64 * 1024, 512);
 
 /**
@@ -18,7 +18,7 @@ const walBufferBytes = knob('walBufferBytes', 64 * 1024, 512);
  *     | length 7 B | 0x80+pad | 08 type | 10 crc | 1a length | data | pad |
  */
 export class RecordBuffer {
-  #bytes = new Uint8Array(walBufferBytes.max);
+  #bytes: OwnedBytes = allocateOwned(walBufferBytes.max);
   #length = 0;
 
   /** Bytes encoded so far. */
@@ -31,9 +31,11 @@ export class RecordBuffer {
     return this.#bytes.subarray(0, this.#length);
   }
 
+  /** Call it when the write has completed. The buffer shrinks with the batches, so a burst keeps no memory. */
   clear(): void {
+    const isMostlyUnused = this.#bytes.length > Math.max(walBufferBytes.max, unusedFactorMax * this.#length);
     this.#length = 0;
-    if (this.#bytes.length > keptBytesMax) this.#bytes = new Uint8Array(walBufferBytes.max);
+    if (isMostlyUnused) this.#resize(walBufferBytes.max);
   }
 
   /** Adds the first record of a segment. It contains the checksum so far and does not change it. */
@@ -114,10 +116,14 @@ export class RecordBuffer {
 
   #reserve(dataLength: number): void {
     const needed = this.#length + dataLength + overheadBytesMax;
-    if (needed <= this.#bytes.length) return;
-    const grown = new Uint8Array(Math.max(needed, 2 * this.#bytes.length));
-    grown.set(this.content);
-    this.#bytes = grown;
+    if (needed > this.#bytes.length) this.#resize(Math.max(needed, 2 * this.#bytes.length));
+  }
+
+  #resize(length: number): void {
+    const resized = allocateOwned(length);
+    resized.set(this.content);
+    free(this.#bytes);
+    this.#bytes = resized;
   }
 }
 

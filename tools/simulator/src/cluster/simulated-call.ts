@@ -176,6 +176,11 @@ export class SimulatedCall implements StreamCall {
     return this.#mayGoOn(pauseMsMax);
   }
 
+  whenTaken(onTaken: () => void): void {
+    if (this.#paused) void this.#paused.then(onTaken);
+    else onTaken();
+  }
+
   #mayGoOn(msMax: number): boolean {
     const { random, pauseOdds } = this.#options;
     if (this.#paused || pauseOdds === 0 || !random.oneIn(pauseOdds)) return !this.#paused;

@@ -39,7 +39,7 @@ import { Repairs } from './repairs.ts';
 import { SimulatedCall } from './simulated-call.ts';
 import { simulatedMachine } from './simulated-machine.ts';
 import { type MachineHost, type MemberProcess, SimulatedMember } from './simulated-member.ts';
-import { SimulatedNetwork } from './simulated-network.ts';
+import { lastingEntry, SimulatedNetwork } from './simulated-network.ts';
 
 export const clusterId = 0xc1a5n;
 
@@ -301,7 +301,8 @@ export class SimulatedCluster implements MachineHost {
       onOpening: (options) => {
         if (!process.life.clock.isDead) machine.options = options;
       },
-      onApplied: (kind, applied) => {
+      onApplied: (kind, lent) => {
+        const applied = { ...lent, entry: lastingEntry(lent.entry) };
         const { life } = process;
         const member = life.member ?? life.stopping;
         if (member) this.history.requestApplied(kind, member.state.store.revision);

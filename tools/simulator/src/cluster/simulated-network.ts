@@ -1,5 +1,6 @@
+import { ownMessage } from '@quorate/member';
 import type { SeededRandom, VirtualClock } from '@quorate/ports/simulated';
-import { MessageType, RaftMessage } from '@quorate/protocol';
+import { type Entry, MessageType, RaftMessage } from '@quorate/protocol';
 import type { PeerHandler, SnapshotBody } from '@quorate/protocol/conventions';
 import { arrivals, fairWeather, type Weather } from './link-weather.ts';
 import type { ProcessClock } from './process-clock.ts';
@@ -78,7 +79,7 @@ export class SimulatedNetwork {
   constructor(clock: VirtualClock, random: SeededRandom, wiretap: Wiretap) {
     this.#clock = clock;
     this.#random = random;
-    this.#wiretap = wiretap;
+    this.#wiretap = (message, fate) => wiretap(lasting(message), fate);
   }
 
   /** How many messages have arrived. */
@@ -168,7 +169,7 @@ export class SimulatedNetwork {
       this.#clock.setTimer(delayMs, () => {
         if (isAppend) this.#countAppends(link, -1);
         this.#arrive(from, to, bytes);
-        if (isAppend) this.#pipeline(from, message);
+        if (isAppend) this.#pipeline(from, bytes);
       });
     }
   }
@@ -211,7 +212,7 @@ export class SimulatedNetwork {
           this.#snapshotArrives(receiver.id);
           receiver.handler.receiveSnapshot(RaftMessage.decode(encoded), this.#inTransit(from, receiver, chunks)).then(
             () => {
-              this.#pipeline(from, message);
+              this.#pipeline(from, encoded);
               answered(true);
             },
             () => answered(false),
@@ -261,15 +262,15 @@ export class SimulatedNetwork {
     receiver?.clock.run(() => {
       this.#delivered++;
       receiver.onSender?.(from.id);
-      const message = RaftMessage.decode(bytes);
-      this.onArrival(message);
+      const message = ownMessage(RaftMessage.decode(bytes));
+      this.onArrival(lasting(message));
       if (receiver.handler.isRemoved(from.id)) this.#tellRemoved(from, to);
       else receiver.handler.receive(message);
     });
   }
 
-  #pipeline(from: NetworkProcess, message: RaftMessage): void {
-    const next = this.pipelined?.(message);
+  #pipeline(from: NetworkProcess, bytes: Uint8Array): void {
+    const next = this.pipelined?.(RaftMessage.decode(bytes));
     if (next) this.#arrive(from, next.to, RaftMessage.encode(next));
   }
 
@@ -294,4 +295,13 @@ export class SimulatedNetwork {
 
 function pairOf(a: bigint, b: bigint): string {
   return a < b ? `${a}-${b}` : `${b}-${a}`;
+}
+
+/** For the checks, which keep entries for longer than a member does. */
+function lasting(message: RaftMessage): RaftMessage {
+  return { ...message, entries: message.entries.map(lastingEntry) };
+}
+
+export function lastingEntry(entry: Entry): Entry {
+  return entry.data.length === 0 ? entry : { ...entry, data: new Uint8Array(entry.data) };
 }

@@ -118,8 +118,8 @@ export const etcdMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/mvcc-store/src/watch/event-pack.ts',
-        find: 'return new Delivery(parts,',
-        replace: 'return new Delivery(this.#count - count > 1 ? [...parts, ...parts] : parts,',
+        find: 'new Delivery(this.#memory, parts,',
+        replace: 'new Delivery(this.#memory, this.#count - count > 1 ? [...parts, ...parts] : parts,',
       },
     ],
     scenario: { seed: 2, promises: ['watch: ordered and unique'] },

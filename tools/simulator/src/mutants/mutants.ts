@@ -7,6 +7,7 @@ import { durabilityMutants } from './durability-mutants.ts';
 import { etcdMutants } from './etcd-mutants.ts';
 import { failoverMutants } from './failover-mutants.ts';
 import { leaseMutants } from './lease-mutants.ts';
+import { memoryMutants } from './memory-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { otherMutants } from './other-mutants.ts';
 import { pauseMutants } from './pause-mutants.ts';
@@ -27,6 +28,7 @@ export const mutants: readonly Mutant[] = [
   ...comebackMutants,
   ...steeringMutants,
   ...pauseMutants,
+  ...memoryMutants,
   ...failoverMutants,
   ...leaseMutants,
   ...sharingMutants,

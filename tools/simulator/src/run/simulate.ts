@@ -165,6 +165,8 @@ export async function simulate(options: RunOptions): Promise<RunResult> {
       const own = random.fork(`knob ${name}`);
       // Real clusters are often busy enough for thrifty replication, and simulated ones seldom.
       if (name === 'thriftyRateMin') return own.oneIn(3) ? undefined : small;
+      // Freeing an entry changes nothing unless it is a mistake, so every run frees as many as it can.
+      if (name === 'ownedEntryBytesMin') return small;
       return drawKnob(own, settings, small, (max) => trace.tell('run', () => `${name} is ${max}`));
     });
     // No request may fail in a drill, so the faults wait for its end. Fewer than three members have no failover.

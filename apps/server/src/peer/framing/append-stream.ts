@@ -1,7 +1,7 @@
+import { ownEntry, ownMessage } from '@quorate/member';
 import { Entry, MessageType, RaftMessage } from '@quorate/protocol';
-import { ByteQueue } from '@quorate/protocol/wire';
 import { FramingError, lengthBytes, readLength, writeLength } from './length-prefix.ts';
-import { checkedLength, freshBytes, isLinkHeartbeat, writeMessage } from './message-stream.ts';
+import { checkedLength, freshBytes, isLinkHeartbeat, lendingQueue, writeMessage } from './message-stream.ts';
 
 /** The frame types of a `msgapp` stream (etcd's msgappv2); the first byte of a frame is its type. */
 const frameLinkHeartbeat = 0;
@@ -99,12 +99,12 @@ type Awaited =
 
 const kindAwaited: Awaited = { part: 'kind' };
 
-/** Decodes the appends of one connection from chunks of any size. Link heartbeats are skipped. */
+/** Decodes the appends of one connection from chunks of any size, which it only borrows. Link heartbeats are skipped. */
 export class AppendStreamDecoder {
   readonly #localId: bigint;
   readonly #remoteId: bigint;
   readonly #position = new Position();
-  readonly #queue = new ByteQueue();
+  readonly #queue = lendingQueue();
   #awaited: Awaited = kindAwaited;
   #entries: Entry[] = [];
 
@@ -139,7 +139,7 @@ export class AppendStreamDecoder {
         this.#awaited = { part: 'entry', left: awaited.left, length: checkedLength(readLength(bytes)) };
         break;
       case 'entry':
-        this.#entries.push(Entry.decode(bytes));
+        this.#entries.push(ownEntry(Entry.decode(bytes)));
         this.#awaited = awaitedEntry(awaited.left - 1);
         break;
       case 'commit':
@@ -150,7 +150,7 @@ export class AppendStreamDecoder {
         this.#awaited = { part: 'message', length: checkedLength(readLength(bytes)) };
         break;
       case 'message':
-        messages.push(this.#whole(RaftMessage.decode(bytes)));
+        messages.push(this.#whole(ownMessage(RaftMessage.decode(bytes))));
         this.#awaited = kindAwaited;
         break;
     }

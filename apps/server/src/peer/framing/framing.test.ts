@@ -20,6 +20,13 @@ function chunked(bytes: Uint8Array, cuts: readonly number[]): Uint8Array[] {
   return places.slice(1).map((end, at) => bytes.slice(places[at], end));
 }
 
+/** As a socket's reader does. */
+function lend(chunk: Uint8Array, decoder: { push(chunk: Uint8Array): RaftMessage[] }): RaftMessage[] {
+  const messages = decoder.push(chunk);
+  (chunk.buffer as ArrayBuffer).transfer(0);
+  return messages;
+}
+
 const plain = (message: RaftMessage) => ({
   ...message,
   context: [...message.context],
@@ -29,7 +36,14 @@ const plain = (message: RaftMessage) => ({
 describe('the message stream', () => {
   it('reads what was written, however it is cut, without the link heartbeats', async () => {
     const messages = [
-      RaftMessage.create({ type: MessageType.MsgHeartbeat, from: 1n, to: 2n, term: 3, commit: 9 }),
+      RaftMessage.create({
+        type: MessageType.MsgHeartbeat,
+        from: 1n,
+        to: 2n,
+        term: 3,
+        commit: 9,
+        context: Uint8Array.of(1, 2),
+      }),
       linkHeartbeat,
       append({ term: 3, logTerm: 2, index: 7, count: 3 }),
     ];
@@ -37,7 +51,7 @@ describe('the message stream', () => {
     await fc.assert(
       fc.property(fc.array(fc.nat(500), { maxLength: 10 }), (cuts) => {
         const decoder = new MessageStreamDecoder();
-        const read = chunked(bytes, cuts).flatMap((chunk) => decoder.push(chunk));
+        const read = chunked(bytes, cuts).flatMap((chunk) => lend(chunk, decoder));
         expect(read.map(plain)).toEqual([messages[0], messages[2]].map((m) => plain(m as RaftMessage)));
       }),
     );
@@ -121,7 +135,7 @@ describe('the append stream', () => {
         }
         const bytes = new AppendStreamEncoder().encode(messages.flatMap((message) => [linkHeartbeat, message]));
         const decoder = new AppendStreamDecoder(2n, 1n);
-        const read = chunked(bytes, cuts).flatMap((chunk) => decoder.push(chunk));
+        const read = chunked(bytes, cuts).flatMap((chunk) => lend(chunk, decoder));
         expect(read.map(plain)).toEqual(messages.map(plain));
       }),
     );

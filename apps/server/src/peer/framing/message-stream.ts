@@ -1,3 +1,5 @@
+import { ownMessage } from '@quorate/member';
+import { allocateOwned, free } from '@quorate/ports';
 import { MessageType, RaftMessage } from '@quorate/protocol';
 import { ByteQueue } from '@quorate/protocol/wire';
 import { FramingError, lengthBytes, readLength, writeLength } from './length-prefix.ts';
@@ -46,9 +48,14 @@ export function freshBytes(size: number): Uint8Array {
   return new Uint8Array(size);
 }
 
-/** Decodes a `message` stream from chunks of any size. Link heartbeats are skipped. */
+/** A queue whose pieces are only lent, like the chunks that they come from. */
+export function lendingQueue(): ByteQueue {
+  return new ByteQueue({ allocate: allocateOwned, free });
+}
+
+/** Decodes a `message` stream from chunks of any size, which it only borrows. Link heartbeats are skipped. */
 export class MessageStreamDecoder {
-  readonly #queue = new ByteQueue();
+  readonly #queue = lendingQueue();
   #bodyLength: number | undefined;
 
   /** Adds a chunk and returns the messages that it completes. Throws FramingError or DecodeError. */
@@ -70,7 +77,7 @@ export class MessageStreamDecoder {
     const body = this.#queue.take(this.#bodyLength);
     if (!body) return undefined;
     this.#bodyLength = undefined;
-    return RaftMessage.decode(body);
+    return ownMessage(RaftMessage.decode(body));
   }
 }
 

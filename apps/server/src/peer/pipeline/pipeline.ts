@@ -40,7 +40,8 @@ export interface PipelineOptions {
 /** Sends single messages by POST while the peer has no stream attached. */
 export class Pipeline {
   readonly #options: PipelineOptions;
-  readonly #waiting: RaftMessage[] = [];
+  /** Encoded, because the entries of a message are only borrowed. */
+  readonly #waiting: Uint8Array[] = [];
   readonly #abandoned = new AbortController();
   #underWay = 0;
   #bytesUnderWay = 0;
@@ -53,7 +54,7 @@ export class Pipeline {
   /** Sends a message as soon as a connection is free; returns false if too many messages are waiting. */
   send(message: RaftMessage): boolean {
     if (this.#stopped || this.#options.urls.current === undefined || this.#waiting.length >= waitingMax) return false;
-    this.#waiting.push(message);
+    this.#waiting.push(RaftMessage.encode(message));
     this.#next();
     return true;
   }
@@ -73,21 +74,20 @@ export class Pipeline {
   #next(): void {
     const { connectionsMax = connectionsMaxDefault } = this.#options;
     while (this.#underWay < connectionsMax) {
-      const message = this.#waiting.shift();
-      if (!message) return;
+      const body = this.#waiting.shift();
+      if (!body) return;
       this.#underWay++;
-      void this.#post(message).finally(() => {
+      void this.#post(body).finally(() => {
         this.#underWay--;
         this.#next();
       });
     }
   }
 
-  async #post(message: RaftMessage): Promise<void> {
+  async #post(body: Uint8Array): Promise<void> {
     const { urls, activity, counters, onFailed, onRemoved } = this.#options;
     const url = urls.current;
     if (url === undefined) return;
-    const body = RaftMessage.encode(message);
     this.#bytesUnderWay += body.length;
     try {
       await this.#deliver(url, body);

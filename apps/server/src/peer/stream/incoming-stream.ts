@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
-import { readSocket } from '@quorate/http2';
-import type { Clock, Logger, Timer } from '@quorate/ports';
+import { adoptChunk, readSocket } from '@quorate/http2';
+import { type Clock, free, type Logger, type Timer } from '@quorate/ports';
 import type { RaftMessage } from '@quorate/protocol';
 import { hexId } from '@quorate/protocol/conventions';
 import { refusalIn } from '../http/member-response.ts';
@@ -53,7 +53,7 @@ export interface IncomingStreamOptions {
 }
 
 /**
- * Passes on the body of a response. One that ends with its connection, as ours do, is read straight from the socket:
+ * Lends the chunks of a response's body. One that ends with its connection, as ours do, is read straight from the socket:
  * the HTTP parser would only copy it into a second stream. etcd sends chunks, which need the parser.
  */
 function readBody(response: IncomingMessage, onData: (chunk: Uint8Array) => void): void {
@@ -63,7 +63,11 @@ function readBody(response: IncomingMessage, onData: (chunk: Uint8Array) => void
   if (headers['transfer-encoding'] !== undefined || headers['content-length'] !== undefined) return;
   // What came with the headers goes first. Reading it calls the listener.
   while (response.read() !== null);
-  readSocket(socket.removeAllListeners('data'), onData);
+  readSocket(socket.removeAllListeners('data'), (chunk) => {
+    onData(chunk);
+    const owned = adoptChunk(chunk);
+    if (owned) free(owned);
+  });
   socket.resume();
   // The agent's timer for idle connections would be restarted with every read.
   socket.setTimeout(0);

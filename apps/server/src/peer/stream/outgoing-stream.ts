@@ -1,8 +1,9 @@
 import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Clock, Timer } from '@quorate/ports';
-import { socketBufferBytesMax, transferMsMax } from '@quorate/ports';
+import { allocateOwned, free, type OwnedBytes, socketBufferBytesMax, transferMsMax } from '@quorate/ports';
 import type { RaftMessage } from '@quorate/protocol';
+import { allocate } from '@quorate/protocol/wire';
 import { limits } from '@quorate/scheduler';
 import { linkHeartbeat } from '../framing/message-stream.ts';
 import type { PeerCounters } from '../peer-counters.ts';
@@ -14,8 +15,8 @@ import { type StreamEncoder, type StreamKind, streamEncoder } from './stream-kin
  */
 const linkHeartbeatMs = 5000 / 3;
 
-/** Writes up to this size, in bytes, reuse their memory. For larger ones, allocating costs little beside copying. */
-const reusedBytes = 256 * 1024;
+/** A write of this many bytes is freed when it has completed. For a smaller one, learning that would cost more. */
+const ownedBytesMin = 2048;
 
 export interface OutgoingStreamOptions {
   readonly kind: StreamKind;
@@ -36,8 +37,6 @@ export class OutgoingStream {
   /** The socket of the response. The body ends with the connection, so bytes can be written without HTTP framing. */
   #socket: Socket | undefined;
   #encode: StreamEncoder | undefined;
-  /** Memory for one write after the other. The socket refers to it until it has nothing left to write. */
-  #reused: Buffer | undefined;
   #heartbeat: Timer | undefined;
   #writtenBytes = 0;
   /** Bytes that the operating system had accepted when this number last grew, and the time of that. */
@@ -74,10 +73,14 @@ export class OutgoingStream {
   /** Sends messages in one write. Returns false and drops them if there is no reader or it is too far behind. */
   send(messages: readonly RaftMessage[]): boolean {
     if (!this.#socket || !this.#encode || this.#socket.writableLength > limits.unsent.max) return false;
-    const bytes = this.#encode(messages, this.#allocate);
+    let owned: OwnedBytes | undefined;
+    const bytes = this.#encode(messages, (size) => {
+      if (size >= ownedBytesMin) owned = allocateOwned(size);
+      return owned ?? allocate(size);
+    });
     this.#options.counters.sentBytes += bytes.length;
     this.#writtenBytes += bytes.length;
-    this.#socket.write(bytes);
+    this.#socket.write(bytes, owned && freeWhenWritten(owned));
     return true;
   }
 
@@ -87,15 +90,8 @@ export class OutgoingStream {
     this.#heartbeat?.cancel();
     this.#socket = undefined;
     this.#encode = undefined;
-    this.#reused = undefined;
     socket?.destroy();
   }
-
-  readonly #allocate = (size: number): Uint8Array => {
-    if (size > reusedBytes || this.#socket?.writableLength !== 0) return Buffer.allocUnsafe(size);
-    this.#reused ??= Buffer.allocUnsafeSlow(reusedBytes);
-    return this.#reused.subarray(0, size);
-  };
 
   #scheduleHeartbeat(): void {
     this.#heartbeat = this.#options.clock.setTimer(linkHeartbeatMs, () => {
@@ -123,4 +119,11 @@ export class OutgoingStream {
     this.detach();
     onDetached(new Error(`the reader accepted no data for ${Math.round(nowMs - this.#takenMs)} ms`));
   }
+}
+
+/** After an error, nothing says that the system has let go of the bytes. */
+function freeWhenWritten(bytes: OwnedBytes): (error?: Error | null) => void {
+  return (error) => {
+    if (!error) free(bytes);
+  };
 }

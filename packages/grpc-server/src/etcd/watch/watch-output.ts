@@ -1,4 +1,4 @@
-import { InvariantError } from '@quorate/ports';
+import { assert, InvariantError } from '@quorate/ports';
 import type { ResponseHeader } from '@quorate/protocol';
 import type { PackedEvents, StreamedEvents } from '@quorate/protocol/conventions';
 import { type EncodedMessage, messageBytes } from '../../message/framing.ts';
@@ -46,10 +46,14 @@ export class WatchOutput {
 
   /** Writes one response. `head` has its other fields. */
   writeEvents(head: Uint8Array, events: Events): boolean {
-    if (!('read' in events)) return this.write([head, ...events.parts]);
+    if (!('read' in events)) {
+      return this.#last === undefined
+        ? this.#writePacked(head, events)
+        : this.#later(() => void this.#writePacked(head, events));
+    }
     let before = [head];
-    const read = async () => {
-      const chunk = await readChunk(events, false);
+    const read = async (heldBytes?: number) => {
+      const chunk = await readChunk(events, false, heldBytes);
       const parts = chunk && [...before, ...chunk];
       before = [];
       return parts;
@@ -60,6 +64,13 @@ export class WatchOutput {
       await this.#call.writeStreamed({ length: head.length + events.byteLength, summary: head, read, close });
       close();
     });
+  }
+
+  #writePacked(head: Uint8Array, { parts, byteLength, release }: PackedEvents): boolean {
+    assert(messageBytes(parts) === byteLength, 'events are not freed before they are written');
+    const takesMore = this.#call.write([head, ...parts]);
+    if (release !== undefined) this.#call.whenTaken?.(release);
+    return takesMore;
   }
 
   writeFragments(header: ResponseHeader, watchId: bigint, events: Events): boolean {
@@ -101,9 +112,13 @@ export class WatchOutput {
 }
 
 /** Whatever keeps the store from reading on, clients open the stream again, and resume after their last revision. */
-async function readChunk(events: StreamedEvents, wholeEvents: boolean): Promise<readonly Uint8Array[] | undefined> {
+async function readChunk(
+  events: StreamedEvents,
+  wholeEvents: boolean,
+  heldBytes?: number,
+): Promise<readonly Uint8Array[] | undefined> {
   try {
-    return await events.read(wholeEvents);
+    return await events.read(wholeEvents, heldBytes);
   } catch (error) {
     if (!(error instanceof Error) || error instanceof InvariantError) throw error;
     const message = `the events of a revision were cut off: ${error.message}`;

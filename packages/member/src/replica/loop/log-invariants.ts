@@ -2,6 +2,7 @@ import { assert } from '@quorate/ports';
 import { type Entry, type HardState, MessageType, type RaftMessage } from '@quorate/protocol';
 import { none } from '@quorate/raft';
 import type { RaftLogWriter } from './raft-log-writer.ts';
+import { requireUnfreed } from './received-entries.ts';
 
 interface LogState extends HardState {
   readonly lastIndex: number;
@@ -30,6 +31,7 @@ export class LogInvariants implements RaftLogWriter {
   append(hardState: HardState | undefined, entries: readonly Entry[]): Promise<void> {
     if (this.#broken) return this.#broken;
     try {
+      requireUnfreed(entries);
       this.#handedOver = stateAfter(this.#handedOver, hardState, entries);
     } catch (error) {
       this.#broken = Promise.reject(error);

@@ -25,6 +25,7 @@ import { ApplyQueue } from './apply-queue.ts';
 import { Hedge } from './hedge.ts';
 import { LogInvariants } from './log-invariants.ts';
 import { type LogWithFailpoints, logWithFailpoints, type RaftLogWriter } from './raft-log-writer.ts';
+import { ReceivedEntries, requireUnfreed } from './received-entries.ts';
 
 /** Receives the work that the loop gets from raft. */
 export interface RaftLoopDelegate {
@@ -45,7 +46,7 @@ export interface RaftLoopDelegate {
   readState(context: Uint8Array, index: number): void;
   /** The leader or this member's role changed. */
   softStateChanged(state: SoftState): void;
-  /** Messages for other members, none of them MsgSnap. */
+  /** Messages for other members, none of them MsgSnap. It only borrows the data of their entries. */
   send(messages: readonly RaftMessage[]): void;
   sendSnapshot(message: RaftMessage): void;
   /** The member cannot continue, because writing the log failed or an invariant was violated. */
@@ -82,6 +83,9 @@ export class RaftLoop {
   readonly #applying: ApplyQueue;
   readonly #appending: AppendQueue;
   readonly #hedge: Hedge;
+  readonly #received = new ReceivedEntries();
+  /** Calls of `send` that a failpoint delays. */
+  #heldSends = 0;
   #hardState: HardState;
   /** The commit index of the last append that has finished. */
   #loggedCommit: number;
@@ -232,6 +236,10 @@ export class RaftLoop {
       this.#delegate.gather(this.#node);
       while (!this.#stopped && this.#node.hasReady()) this.#handle(this.#node.ready());
       this.#hedge.watch();
+      // Raft has no message left that could refer to them.
+      if (!this.#stopped && this.#heldSends === 0) {
+        this.#received.freeThrough(Math.min(this.#node.stableIndex, this.#storage.packedIndex));
+      }
     } catch (error) {
       this.#fail(error);
     } finally {
@@ -317,6 +325,7 @@ export class RaftLoop {
   #apply({ entries, responses }: RaftMessage): void {
     assert((entries.at(-1)?.index ?? 0) <= this.#hardState.commit, 'only committed entries are applied');
     const applied = () => {
+      this.#received.applied(entries);
       for (const response of responses) this.#step(response);
     };
     if (this.#applying.applyNow(entries)) {
@@ -336,6 +345,7 @@ export class RaftLoop {
   /** Fails at once: before a rejection arrives, a commit that has waited could store half of the entry. */
   #applyOrFail(entries: readonly Entry[]): boolean {
     try {
+      requireUnfreed(entries);
       return this.#delegate.applyEntries(entries);
     } catch (error) {
       this.#fail(error);
@@ -364,6 +374,7 @@ export class RaftLoop {
         this.#storage.setHardState(hardState);
         this.#loggedCommit = Math.max(this.#loggedCommit, hardState.commit);
       }
+      requireUnfreed(message.entries);
       this.#storage.append(message.entries);
       this.#invariants.checkPromises(message.responses);
     } catch (error) {
@@ -398,9 +409,20 @@ export class RaftLoop {
     // As in etcd, a leader sends nothing while it waits there, so the others elect another one.
     const held = isLeader && this.#log.held ? Promise.all([this.#log.held, hit]) : hit;
     if (messages.length === 0) held?.catch(() => {});
-    else if (held === undefined) this.#delegate.send(messages);
-    // A failing failpoint drops the messages, like the network.
-    else held.then(() => this.#stopped || this.#delegate.send(messages)).catch(() => {});
+    else if (held === undefined) this.#sendNow(messages);
+    else {
+      this.#heldSends++;
+      // A failing failpoint drops the messages, like the network.
+      void held
+        .then(() => this.#stopped || this.#sendNow(messages))
+        .catch(() => {})
+        .finally(() => this.#heldSends--);
+    }
+  }
+
+  #sendNow(messages: readonly RaftMessage[]): void {
+    for (const { entries } of messages) requireUnfreed(entries);
+    this.#delegate.send(messages);
   }
 
   async #installThenAppend(message: RaftMessage, snapshot: RaftSnapshot): Promise<void> {

@@ -11,7 +11,7 @@ export interface PeerTransport {
   setHandler(handler: PeerHandler): void;
   /**
    * Sends messages to the members in their `to`, none of them MsgSnap. Must not block, and drops messages when its
-   * buffers are full.
+   * buffers are full. It only borrows the data of their entries, so it encodes them before it returns.
    */
   send(messages: readonly RaftMessage[]): void;
   /** Sends a MsgSnap followed by the database, and reports the result to `PeerHandler.reportSnapshot`. */

@@ -6,6 +6,8 @@ import {
   DecodeError,
   type DeleteRangeRequest,
   type DowngradeInfoSetRequest,
+  type Entry,
+  EntryType,
   emptyBytes,
   InternalRaftRequest,
   type LeaseCheckpointRequest,
@@ -96,6 +98,7 @@ const fieldNumbers: Readonly<Record<RequestKind, number>> = {
 const kinds = Object.keys(fieldNumbers) as RequestKind[];
 
 const headerTag = tagOf(100, wireType.delimited);
+const putTag = tagOf(fieldNumbers.put, wireType.delimited);
 const txnTag = tagOf(fieldNumbers.txn, wireType.delimited);
 /** Tag of the id, in the header and in old envelopes that have no header. */
 const idTag = tagOf(1, wireType.varint);
@@ -192,6 +195,11 @@ export function unwrapRequest(data: Uint8Array): UnwrappedRequest {
   if (envelope.v2) return { kind: 'v2', request: envelope.v2 };
   if (withoutEffect.some((name) => envelope[name] !== undefined)) return { kind: 'nothing' };
   return { kind: 'unsupported' };
+}
+
+/** Whether an entry begins with a put or a txn, as clients' writes do. The state keeps only copies of their bytes. */
+export function isKeyWrite({ type, data }: Entry): boolean {
+  return type === EntryType.EntryNormal && (data[0] === putTag || data[0] === txnTag);
 }
 
 /** The first byte of an entry whose request follows its header, which those of clients' writes do not. */

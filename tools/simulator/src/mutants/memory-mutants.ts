@@ -1,0 +1,26 @@
+import { type Edit, fewClients, type Mutant } from './mutant.ts';
+
+/** Freed memory throws or breaks an invariant where it is used, which stops the member or ends the call. */
+function mutant(name: string, bug: string, edit: Edit): Mutant {
+  const settings = { ...fewClients, busy: 1, keyClients: 3, watchers: 4, txnClients: 2, readers: 2, knobPercent: 100 };
+  return { name, bug, known: 'our own review', edits: [edit], scenario: { settings, promises: ['no exception'] } };
+}
+
+/** Bytes that are freed while somebody still needs them. */
+export const memoryMutants: readonly Mutant[] = [
+  mutant('entry-freed-before-stored', 'an entry is freed once it is applied, although the log still needs it', {
+    file: 'packages/member/src/replica/loop/raft-loop.ts',
+    find: 'Math.min(this.#node.stableIndex, this.#storage.packedIndex)',
+    replace: 'Number.POSITIVE_INFINITY',
+  }),
+  mutant('events-freed-while-kept', 'events that wait for a paused stream are freed', {
+    file: 'packages/mvcc-store/src/watch/hub-stream.ts',
+    find: '      memory.retain();\n',
+    replace: '',
+  }),
+  mutant('chunk-freed-while-held', 'a chunk of events is freed while the connection still holds it', {
+    file: 'packages/mvcc-store/src/watch/streamed-delivery.ts',
+    find: 'takenBytes - heldBytes',
+    replace: 'takenBytes',
+  }),
+];
