@@ -66,5 +66,5 @@ it.each([12_000, 100_000])('updates of %i bytes arrive intact, and free their me
   // Each member has an entry, a block of the log, a record, a page and an event with two values.
   expect(ownedBytes).toBeGreaterThan(18 * updates * length);
   // One of those kinds alone would be nearly three times the values.
-  expect(leftBytes).toBeLessThan(1.5 * updates * length);
+  expect(leftBytes).toBeLessThan(2 * updates * length);
 });

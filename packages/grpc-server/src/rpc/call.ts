@@ -76,8 +76,8 @@ export interface StreamCall extends Call {
    * queued, but the handler should await `drained` before the next one. Has no effect once the call is over.
    */
   write(message: EncodedMessage): boolean;
-  /** Calls `onTaken` once the call refers to none of the messages written so far. Never, if it cannot know that. */
-  whenTaken?(onTaken: () => void): void;
+  /** Calls `onTaken` once the call refers to none of the messages written so far. False if it cannot know that. */
+  whenTaken?(onTaken: () => void): boolean;
   /** Sends a large message as the client takes it. Call it when `drained`, and write nothing until it has settled. */
   writeStreamed(message: StreamedMessage): Promise<void>;
   /** Resolves when everything written has been passed to the transport, or the call is over. */

@@ -264,8 +264,10 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
     );
   }
 
-  whenTaken(onTaken: () => void): void {
-    if (this.#encoding === 'identity') this.#stream.whenTaken(onTaken);
+  whenTaken(onTaken: () => void): boolean {
+    if (this.#encoding !== 'identity') return false;
+    this.#stream.whenTaken(onTaken);
+    return true;
   }
 
   protected override deliver(message: EncodedMessage): boolean {

@@ -77,6 +77,11 @@ export class StreamedDelivery implements StreamedEvents, Keeper {
     this.#tail?.held.release();
   }
 
+  readonly release = (): void => {
+    assert(this.#isClosed, 'a delivery is released after it was closed');
+    for (const { release } of this.#lent.splice(0)) release();
+  };
+
   /** A message that has begun cannot be taken back. */
   evict(): void {
     const { store, clock, account } = this.#context;

@@ -128,8 +128,9 @@ export class WatcherSet {
     }
     watcher.set = undefined;
     const variant = this.#variantOf(watcher);
-    if (variant !== undefined && --variant.watcherCount === 0)
-      this.#variants.splice(this.#variants.indexOf(variant), 1);
+    if (variant === undefined || --variant.watcherCount > 0) return;
+    this.#variants.splice(this.#variants.indexOf(variant), 1);
+    variant.pack?.release();
   }
 
   /**

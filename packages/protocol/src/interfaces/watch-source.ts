@@ -57,6 +57,8 @@ export interface StreamedEvents {
   read(wholeEvents?: boolean, heldBytes?: number): Promise<readonly Uint8Array[] | undefined>;
   /** Releases what the rest holds. Must be called in any case. */
   close(): void;
+  /** After `close`, a caller that no longer refers to any chunk may say so. */
+  readonly release?: () => void;
 }
 
 /** Receives what the store has to report to a stream's watchers. */

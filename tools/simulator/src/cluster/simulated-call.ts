@@ -176,9 +176,10 @@ export class SimulatedCall implements StreamCall {
     return this.#mayGoOn(pauseMsMax);
   }
 
-  whenTaken(onTaken: () => void): void {
+  whenTaken(onTaken: () => void): boolean {
     if (this.#paused) void this.#paused.then(onTaken);
     else onTaken();
+    return true;
   }
 
   #mayGoOn(msMax: number): boolean {

@@ -46,11 +46,7 @@ export class WatchOutput {
 
   /** Writes one response. `head` has its other fields. */
   writeEvents(head: Uint8Array, events: Events): boolean {
-    if (!('read' in events)) {
-      return this.#last === undefined
-        ? this.#writePacked(head, events)
-        : this.#later(() => void this.#writePacked(head, events));
-    }
+    if (!('read' in events)) return this.#writePacked(events, (parts) => [[head, ...parts]]);
     let before = [head];
     const read = async (heldBytes?: number) => {
       const chunk = await readChunk(events, false, heldBytes);
@@ -63,14 +59,8 @@ export class WatchOutput {
       await this.#call.drained();
       await this.#call.writeStreamed({ length: head.length + events.byteLength, summary: head, read, close });
       close();
+      this.#release(events);
     });
-  }
-
-  #writePacked(head: Uint8Array, { parts, byteLength, release }: PackedEvents): boolean {
-    assert(messageBytes(parts) === byteLength, 'events are not freed before they are written');
-    const takesMore = this.#call.write([head, ...parts]);
-    if (release !== undefined) this.#call.whenTaken?.(release);
-    return takesMore;
   }
 
   writeFragments(header: ResponseHeader, watchId: bigint, events: Events): boolean {
@@ -80,15 +70,37 @@ export class WatchOutput {
         unsentBytes -= messageBytes(piece);
         return [encodeWatchResponse({ header, watchId, fragment: unsentBytes > 0 }), ...piece];
       });
-    if (!('read' in events)) return fragmentsOf(events.parts).reduce((_, fragment) => this.write(fragment), true);
+    if (!('read' in events)) return this.#writePacked(events, fragmentsOf);
     return this.#later(async () => {
+      let heldBytes = 0;
+      let isKnown = true;
       while (unsentBytes > 0 && !this.#call.ended) {
         await this.#call.drained();
-        for (const fragment of fragmentsOf((await readChunk(events, true)) ?? [])) this.#call.write(fragment);
+        const chunk = (await readChunk(events, true, isKnown ? heldBytes : undefined)) ?? [];
+        const bytes = messageBytes(chunk);
+        heldBytes += bytes;
+        for (const fragment of fragmentsOf(chunk)) this.#call.write(fragment);
+        isKnown = this.#call.whenTaken?.(() => (heldBytes -= bytes)) === true;
       }
       await this.#call.drained();
       this.discard(events);
+      this.#release(events);
     });
+  }
+
+  #writePacked(events: PackedEvents, messagesOf: (parts: readonly Uint8Array[]) => EncodedMessage[]): boolean {
+    const write = () => {
+      assert(messageBytes(events.parts) === events.byteLength, 'events are not freed before they are written');
+      const takesMore = messagesOf(events.parts).reduce((_, message) => this.#call.write(message), true);
+      this.#release(events);
+      return takesMore;
+    };
+    return this.#last === undefined ? write() : this.#later(() => void write());
+  }
+
+  /** Call it once, when all of them have been written. */
+  #release({ release }: Events): void {
+    if (release !== undefined) this.#call.whenTaken?.(release);
   }
 
   /** Resolves when everything has been passed to the transport, or the call is over. */
