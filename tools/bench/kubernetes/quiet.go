@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"flag"
+	"fmt"
 	"math/rand"
 	"strings"
 	"sync/atomic"
@@ -11,9 +12,9 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-const quietPhases = "started,rest"
+const quietPhases = "started,rest,warm"
 
-var quiet = flag.Bool("quiet", false, "run one light client instead, with the phases started, rest and aged")
+var quiet = flag.Bool("quiet", false, "run one light client instead, with the phases started, rest, warm and aged")
 
 // How long the members have run when the phase "aged" measures.
 const age = 10 * time.Minute
@@ -66,6 +67,28 @@ func (l *lightClient) run(length time.Duration) {
 	}
 }
 
+// warmUp sends the requests of a busy hour to all members, and leaves nothing behind.
+func (l *lightClient) warmUp() {
+	ctx, stop := context.WithCancel(bg)
+	clients := append([]*clientv3.Client{l.leader}, l.followers...)
+	for _, client := range clients {
+		events := client.Watch(ctx, "warm/", clientv3.WithPrefix())
+		go func() {
+			for range events {
+			}
+		}()
+	}
+	var n atomic.Int64
+	crowd(64, func() bool { return n.Load() < *warmup }, func(time.Time) {
+		i := n.Add(1)
+		must(clients[i%int64(len(clients))].Put(bg, fmt.Sprint("warm/", i%100), value(2000)))
+	})
+	stop()
+	revision := must(l.leader.Delete(bg, "warm/", clientv3.WithPrefix())).Header.Revision
+	must(l.leader.Compact(bg, revision, clientv3.WithCompactPhysical()))
+	time.Sleep(10 * time.Second)
+}
+
 func runQuiet(c *cluster, startAll func(time.Duration)) {
 	if *pods > 0 {
 		c.fill(&kind{name: "pod", prefix: "/registry/pods/", size: *podBytes, revisions: make([]atomic.Int64, *pods)}, 0)
@@ -81,6 +104,8 @@ func runQuiet(c *cluster, startAll func(time.Duration)) {
 		case "rest":
 			time.Sleep(10 * time.Second)
 			phase = func() { time.Sleep(length) }
+		case "warm":
+			client.warmUp()
 		case "aged":
 			client.run(age - time.Since(started))
 		}

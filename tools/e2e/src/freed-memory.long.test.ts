@@ -5,7 +5,7 @@ import { EtcdClient, prefix } from '@quorate/client';
 import { ownedTotals } from '@quorate/ports';
 import { freePort } from '@quorate/real-etcd';
 import { startMember } from '@quorate/server';
-import { expect, it, onTestFinished } from 'vitest';
+import { assert, expect, it, onTestFinished } from 'vitest';
 
 /** Three members in this process, so that its counters cover them. */
 async function startCluster() {
@@ -38,7 +38,9 @@ it.each([12_000, 100_000])('updates of %i bytes arrive intact, and free their me
   const watching = watchers.map(async (watcher) => {
     const seen = new Map<string, number>();
     let count = 0;
-    for await (const { key, kv, prevKv } of watcher) {
+    for await (const event of watcher) {
+        assert(event.type === 'put');
+        const { key, kv, prevKv } = event;
       const name = Buffer.from(key).toString();
       const last = seen.get(name);
       const number = last === undefined ? Number(name.slice('pods/'.length)) : last + keys;

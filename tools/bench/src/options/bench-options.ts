@@ -77,8 +77,9 @@ export const usage = `Measures Quorate beside etcd with the same loads.
   --pod-bytes N          the size of each (default: 10000)
   --gigabytes N          instead of --pods: fills the databases offline, and times with a cold page cache the phases
                          restart, compact, defrag, replace, snapshot, restore, repair, backup, restore-backup
-  --phases NAME[,NAME]   its phases: steady, compact, lists, defrag, restart, replace, failover, most-pods, most-leases
-                         (default: these; with --quick steady,lists,most-pods), rolling, damage
+  --phases NAME[,NAME]   its phases: steady, compact, lists, defrag, restart, replace, failover, most-pods, most-leases,
+                         warm (100000 updates), rolling, damage (default: all up to warm, then most-pods and steady
+                         again; with --quick steady,lists,most-pods)
   --delay N              microseconds one way between the members of the loads "quiet" (default: 500)
   --aged                 these also measure members that have run for ten minutes
   --endurance MINUTES    only runs Kubernetes' steady load for this long on each server, with 15000 pods by default.

@@ -62,7 +62,7 @@ const sizeRows: readonly Row[] = [
 ]);
 
 const quietRows: readonly Row[] = [
-  ...['started', 'aged'].flatMap((phase): Row[] => [
+  ...['started', 'warm', 'aged'].flatMap((phase): Row[] => [
     [`${phase}: put at the leader, median, ms`, `${phase}/leader put/median`],
     ['  p99, ms', `${phase}/leader put/p99`],
     [`${phase}: put at a follower, median, ms`, `${phase}/follower put/median`],

@@ -37,5 +37,5 @@ function loadFlags({ gigabytes, isAlone, phases = '' }: BenchOptions): string[] 
 
 function quietFlags({ delayMicros, isAged }: BenchOptions): string[] {
   const links = [`-delay=${delayMicros}us`, `-jitter=${delayMicros * jitterShare}us`];
-  return ['-quiet', ...links, ...(isAged ? ['-phases=started,rest,aged'] : [])];
+  return ['-quiet', ...links, ...(isAged ? ['-phases=started,rest,aged,warm'] : [])];
 }
