@@ -54,6 +54,8 @@ export class StoreState {
   recordSum = 0;
   /** Kept from the first comparison with other members on. */
   writtenSums: WrittenSums | undefined = undefined;
+  /** Set once events were cut off by damage. They are then read before they are promised, so their watcher can end. */
+  hasDamagedEvents = false;
   #readAheadMs = Number.NEGATIVE_INFINITY;
 
   constructor(backend: Backend, index: TreeIndex, valueCacheBytesMax: number) {
@@ -135,6 +137,14 @@ export class StoreState {
     const position = this.index.entries.positionAt(entry, revision);
     const isMissing = position < 0 || this.index.entries.isTombstoneAt(entry, position);
     return isMissing ? undefined : this.readAt(entry, position, isTransient);
+  }
+
+  /** The length of what {@link readKeyAt} returns, from the index alone. */
+  bytesOfKeyAt(key: string, revision: number, floor: number): number | undefined {
+    const { entries } = this.index;
+    const entry = revision < floor ? 0 : this.index.find(keyBytes(key));
+    const position = entry === 0 ? -1 : entries.positionAt(entry, revision);
+    return position < 0 || entries.isTombstoneAt(entry, position) ? undefined : entries.valueBytesAt(entry, position);
   }
 
   /**

@@ -102,7 +102,7 @@ export class HistorySection {
     let event: WatchEvent | undefined;
     this.#fanOut.step(key, (set) => {
       event ??= eventOf(key, recordKey, kv);
-      const bytes = this.gathering.add(set, event, keyAt, this.#reader);
+      const bytes = this.gathering.add(set, event, keyAt, this.gathering.overflowAt(event, this.#reader));
       slice.spend(1, bytes);
       if (set.revisions.length >= watchResponseRevisions.max) this.#isFull = true;
       return bytes;

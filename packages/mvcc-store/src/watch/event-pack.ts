@@ -30,6 +30,8 @@ const noBlock = new Uint8Array(0);
 export interface Overflow {
   readonly held: HeldRevision;
   readonly sub: number;
+  /** The length of the event's previous version, if that is known without reading it. */
+  readonly previousBytes?: number | undefined;
 }
 
 /** The last events of a delivery, which are not in memory. */
@@ -114,12 +116,13 @@ export class EventPack {
    */
   add(event: WatchEvent, prevKv: Uint8Array | undefined, overflow?: Overflow): number {
     assert(!isFreed(event.kv) && (prevKv === undefined || !isFreed(prevKv)), 'an event is packed before it is freed');
-    const size = sizeOf(event, prevKv);
+    const previousBytes = prevKv?.length ?? overflow?.previousBytes;
+    const size = sizeOf(event, previousBytes);
     const bytes = 1 + delimitedSize(size);
-    const form = prevKv === undefined ? 0 : 1;
+    const form = previousBytes === undefined ? 0 : 1;
     let memory = this.#marks.at(-1)?.revision === event.revision ? 0 : this.#mark(event.revision);
-    if (overflow !== undefined && event.shared?.[form] === undefined) {
-      this.#tail ??= { ...overflow, byteLength: 0, largestBytes: 0 };
+    if (overflow !== undefined && (overflow.previousBytes !== undefined || event.shared?.[form] === undefined)) {
+      this.#tail ??= { held: overflow.held, sub: overflow.sub, byteLength: 0, largestBytes: 0 };
     }
     if (this.#tail !== undefined) {
       this.#tail.byteLength += bytes;
@@ -203,9 +206,9 @@ export class EventPack {
 }
 
 /** The size of an `mvccpb.Event`. */
-function sizeOf({ isDelete, kv }: WatchEvent, prevKv: Uint8Array | undefined): number {
-  const previousBytes = prevKv === undefined ? 0 : 1 + delimitedSize(prevKv.length);
-  return (isDelete ? 2 : 0) + 1 + delimitedSize(kv.length) + previousBytes;
+function sizeOf({ isDelete, kv }: WatchEvent, previousBytes: number | undefined): number {
+  const previousField = previousBytes === undefined ? 0 : 1 + delimitedSize(previousBytes);
+  return (isDelete ? 2 : 0) + 1 + delimitedSize(kv.length) + previousField;
 }
 
 /** Writes an event as a field of a response. Returns the offset after it. */

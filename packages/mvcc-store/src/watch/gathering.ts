@@ -1,5 +1,6 @@
 import { assert, type Clock, knob, mark } from '@quorate/ports';
 import { limits } from '@quorate/scheduler';
+import { stateOf } from '../state/store-state.ts';
 import type { Store } from '../store/store.ts';
 import type { Delivery, Overflow } from './event-pack.ts';
 import { HeldRevision } from './held-revision.ts';
@@ -43,9 +44,25 @@ export class Gathering {
     return this.#bytes > this.#fullBytes;
   }
 
-  /** Adds an event to a set, and returns the memory that this takes. `reader` is at the event, if one has read it. */
-  add(set: WatcherSet, event: WatchEvent, keyAt: KeyAt, reader?: HistoryReader): number {
-    const overflow = reader !== undefined && this.#bytes > this.#keptBytesMax ? this.#overflowAt(reader) : undefined;
+  /** Undefined while there is room for the event, at which the reader is. */
+  overflowAt(event: WatchEvent, reader: HistoryReader | undefined): Overflow | undefined {
+    if (reader === undefined || this.#bytes <= this.#keptBytesMax) return undefined;
+    const { revision, sub, floor } = reader;
+    mark('the events of a revision do not fit into memory');
+    this.#held ??= new HeldRevision(this.#store, this.#clock, revision, floor);
+    assert(this.#held.revision === revision, 'a full gathering takes no further revision');
+    // Only a deletion can have far more previous values than its request has bytes.
+    const state = stateOf(this.#store);
+    const isMeasured = event.isDelete && !state.hasDamagedEvents;
+    return {
+      held: this.#held,
+      sub,
+      previousBytes: isMeasured ? state.bytesOfKeyAt(event.key, revision - 1, floor) : undefined,
+    };
+  }
+
+  /** Adds an event to a set, and returns the memory that this takes. */
+  add(set: WatcherSet, event: WatchEvent, keyAt: KeyAt, overflow: Overflow | undefined): number {
     const bytes = set.append(event, keyAt, overflow);
     this.#bytes += bytes;
     return bytes;
@@ -73,12 +90,5 @@ export class Gathering {
     const isBeyond = this.#handedBytes > this.#keptBytesMax;
     this.#handedBytes += byteLength;
     return isBeyond;
-  }
-
-  #overflowAt({ revision, sub, floor }: HistoryReader): Overflow {
-    mark('the events of a revision do not fit into memory');
-    this.#held ??= new HeldRevision(this.#store, this.#clock, revision, floor);
-    assert(this.#held.revision === revision, 'a full gathering takes no further revision');
-    return { held: this.#held, sub };
   }
 }

@@ -239,12 +239,14 @@ export class Publisher {
         this.#gatheredBytes += event.kv.length + (before?.length ?? 0);
         this.gatheredEvents++;
       }
-      // Look up the previous value now, because a compaction may remove it before the event is delivered.
-      if (set.wantsPrevious) {
+      const overflow = this.#gathering.overflowAt(event, reader);
+      // Look up the previous value now, because a compaction may remove it before the event is delivered. An overflow
+      // holds its revision.
+      if (set.wantsPrevious && overflow?.previousBytes === undefined) {
         const error = damage?.error ?? lookUpPrevious(event, keyAt, before);
         if (error !== undefined) damage = { error, watchers: [...(damage?.watchers ?? []), ...withPrevious(set)] };
       }
-      const bytes = this.#gathering.add(set, event, keyAt, reader);
+      const bytes = this.#gathering.add(set, event, keyAt, overflow);
       slice?.spend(1, bytes);
       this.#dirty.add(set);
       return bytes;

@@ -2,10 +2,11 @@ import { assert, type Clock, knob, mark } from '@quorate/ports';
 import type { StreamedEvents } from '@quorate/protocol/conventions';
 import type { Account, Holding, Sharing, Slices } from '@quorate/scheduler';
 import { keyTextOf } from '../history/record-reader.ts';
+import { stateOf } from '../state/store-state.ts';
 import type { Store } from '../store/store.ts';
 import { StoreError } from '../store-error.ts';
 import { type Delivery, EventPack, type Tail } from './event-pack.ts';
-import { eventOf, HistoryReader } from './history-reader.ts';
+import { eventOf, HistoryReader, isDamage } from './history-reader.ts';
 import type { Keeper, WaitingEvents } from './waiting-events.ts';
 import type { Watcher } from './watcher.ts';
 
@@ -161,6 +162,9 @@ export class StreamedDelivery implements StreamedEvents, Keeper {
         yield;
         held.requireReadable();
       }
+    } catch (error) {
+      if (isDamage(error)) stateOf(store).hasDamagedEvents = true;
+      throw error;
     } finally {
       reader.close();
     }

@@ -159,8 +159,10 @@ export class WatcherSet {
       const { options } = variant;
       if (!passes(event, options)) continue;
       variant.pack ??= new EventPack();
-      const previous = (options & prevKv) === 0 ? undefined : event.prevKv(keyAt);
-      bytes += variant.pack.add(event, previous, (options & withoutChunks) === 0 ? overflow : undefined);
+      const rest = (options & withoutChunks) === 0 ? overflow : undefined;
+      if ((options & prevKv) === 0)
+        bytes += variant.pack.add(event, undefined, rest && { ...rest, previousBytes: undefined });
+      else bytes += variant.pack.add(event, rest?.previousBytes === undefined ? event.prevKv(keyAt) : undefined, rest);
     }
     return bytes;
   }
