@@ -35,15 +35,15 @@ export interface ReadBucket {
    * page that never changes, not even after the transaction ends, but they keep the whole page in memory. Do not modify
    * them, and copy what you want to keep.
    *
-   * With `isTransient`, the bytes are valid only until the next read of the database. That is much faster for reading
-   * many scattered or large values once, and leaves the cache to others.
+   * With `isTransient`, the bytes are valid only until the next read of the database or `await`. That is much faster
+   * for reading many scattered or large values once, and leaves the cache to others.
    *
    * @throws DatabaseError `transaction-closed`; `corrupt` if a page on the way is damaged; or the disk's own error.
    */
   get(key: Uint8Array, isTransient?: boolean): Uint8Array | undefined;
   /**
    * A cursor without a position; move it with `first`, `last` or `seek`. With `isTransient`, its bytes are valid only
-   * until it moves, and the move of another such cursor leaves it unusable until it is positioned again.
+   * until it moves. After an `await` or the move of another such cursor, it must be positioned again.
    */
   cursor(isTransient?: boolean): Cursor;
   /**

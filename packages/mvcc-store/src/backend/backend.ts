@@ -73,7 +73,7 @@ export interface BackendOptions {
 export class Backend {
   readonly database: Database;
   /** The memory of the records that the store writes to the bucket `key`. */
-  readonly records: RecordArena = new RecordArena();
+  readonly records: RecordArena = new RecordArena(() => this.#operations > 0);
   /** Follows what is stored besides keys: leases, users, alarms, members. */
   stateListener: StateListener | undefined;
   /** Called when a record is missing or has the wrong size, although its page is intact. */

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Store } from '../store/store.ts';
 import { put, range, remove } from '../testdata/requests.ts';
 import { openTestStore, settle, written } from '../testdata/test-store.ts';
+import { RecordArena } from './record-arena.ts';
 
 const readers: Record<string, (store: Store) => Uint8Array | undefined> = {
   'a range': (store) => store.range(range('key')).kvs[0],
@@ -25,7 +26,7 @@ const readers: Record<string, (store: Store) => Uint8Array | undefined> = {
 
 /** Large values evict the others from the cache, and the commit then frees them. */
 async function evictAndCommit({ store, clock }: Awaited<ReturnType<typeof openTestStore>>) {
-  for (let at = 0; at < 10; at++) store.put(put(`large ${at}`, 'x'.repeat(1_000_000)));
+  for (let at = 0; at < 3; at++) store.put(put(`large ${at}`, 'x'.repeat(1_000_000)));
   await settle(clock, store.backend.forceCommit());
 }
 
@@ -49,4 +50,15 @@ describe.each([10_000, 100_000])('a record of %i bytes that is not committed yet
     expect(isFreed(borrowed[0] as Uint8Array)).toBe(true);
     expect(opened.store.range(range('key')).kvs[0]?.length).toBeGreaterThan(length);
   });
+});
+
+it('holds on to few of the blocks of a long transaction, and to none while no commit is due', () => {
+  let isCommitDue = false;
+  const arena = new RecordArena(() => isCommitDue);
+  const evicted = arena.allocateBlock(100_000);
+  arena.release(evicted);
+  isCommitDue = true;
+  const records = Array.from({ length: 100 }, () => arena.allocate(1024 * 1024));
+  arena.committed();
+  expect([evicted.detached, records.filter(isFreed).length]).toEqual([false, 8]);
 });

@@ -4,6 +4,12 @@ import { allocateOwned, free, knob, type OwnedBytes } from '@quorate/ports';
 const recordBlockBytes = knob('recordBlockBytes', 128 * 1024, 64);
 
 /**
+ * The most that waits for a commit, in bytes: twice a usual one. A deletion of a million keys has no commit for long, and
+ * most of its records are in pages by then.
+ */
+const releasedBytesMax = 8 * 1024 * 1024;
+
+/**
  * Owns the memory of the records that are written to a database. Its open transaction refers to them until the commit
  * has copied them into pages, so blocks are freed only at a commit. A reader that needs a record for longer must `keep`
  * it.
@@ -15,6 +21,13 @@ export class RecordArena {
   readonly #released: ArrayBuffer[] = [];
   #open: ArrayBuffer | undefined;
   #used = 0;
+  #releasedBytes = 0;
+  readonly #isCommitDue: () => boolean;
+
+  /** `isCommitDue` tells whether the open transaction has changes. */
+  constructor(isCommitDue = () => true) {
+    this.#isCommitDue = isCommitDue;
+  }
 
   /** Memory for a record until the next commit. It is not zeroed. */
   allocate(length: number): Uint8Array {
@@ -35,7 +48,15 @@ export class RecordArena {
   }
 
   release(block: ArrayBuffer): void {
-    if (this.#blocks.has(block)) this.#released.push(block);
+    if (this.#isCommitDue()) this.#freeAtCommit(block);
+    else this.#blocks.delete(block);
+  }
+
+  #freeAtCommit(block: ArrayBuffer): void {
+    if (!this.#blocks.has(block)) return;
+    this.#releasedBytes += block.byteLength;
+    if (this.#releasedBytes > releasedBytesMax) this.#blocks.delete(block);
+    else this.#released.push(block);
   }
 
   /** Makes a record valid for any length of time. Its block is left to the garbage collector. */
@@ -51,11 +72,12 @@ export class RecordArena {
       if (block !== undefined) free(block);
     }
     this.#open = undefined;
+    this.#releasedBytes = 0;
   }
 
   #passingBlock(length: number): ArrayBuffer {
     const block = this.allocateBlock(length);
-    this.release(block);
+    this.#freeAtCommit(block);
     return block;
   }
 }

@@ -1,10 +1,12 @@
 import { Database } from '@quorate/bbolt';
+import { turnKnobs } from '@quorate/ports';
 import { SimulatedDisk } from '@quorate/ports/simulated';
 import { revisionKey } from '@quorate/protocol/conventions';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { ChunkListener } from '../testdata/chunk-listener.ts';
 import { Listener } from '../testdata/listener.ts';
-import { put } from '../testdata/requests.ts';
-import { openTestStore, settle } from '../testdata/test-store.ts';
+import { put, remove } from '../testdata/requests.ts';
+import { openTestStore, settle, written } from '../testdata/test-store.ts';
 import { WatchHub } from './watch-hub.ts';
 
 const path = 'd/db';
@@ -139,4 +141,19 @@ it('a record that cannot be decoded, on a page whose checksum is right, fails it
     await expect(settle<unknown>(clock, hash())).rejects.toThrow('revision 2/0 cannot be decoded');
   }
   expect(reported).toMatchObject(Array(3).fill({ code: 'corrupt' }));
+});
+
+it('a deletion whose previous values are damaged cuts off a stream once, and then ends its watcher', async () => {
+  const { store, clock, hub } = await openDamaged(900);
+  turnKnobs((name) => (name === 'keptEvents' ? 300 : undefined));
+  onTestFinished(() => turnKnobs());
+  written(store.deleteRangeSliced(remove('k', 'l')));
+  const [first, again] = [new ChunkListener(hub), new ChunkListener(hub)];
+  first.watch(0, 'k', 'l', { startRevision: store.revision, prevKv: true });
+  await clock.runTurns();
+  while (first.isReading) await settle(clock, first.takeChunk());
+  expect([first.failure, first.take()]).toEqual([expect.objectContaining({ code: 'corrupt' }), []]);
+  again.watch(0, 'k', 'l', { startRevision: store.revision, prevKv: true });
+  await clock.runTurns();
+  expect(again.take()).toEqual([expect.stringMatching(damage)]);
 });

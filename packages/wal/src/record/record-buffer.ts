@@ -9,6 +9,8 @@ const varint32Bytes = 5;
 const overheadBytesMax = frameBytes + 2 + (1 + varint32Bytes) + (1 + varint32Bytes) + alignmentBytes;
 /** Batches under load differ in size by up to this factor. */
 const unusedFactorMax = 16;
+/** A larger buffer is freed at once, because the next batch may be far off. */
+const keptBytesMax = 4 * 1024 * 1024;
 const walBufferBytes = knob('walBufferBytes', 64 * 1024, 512);
 
 /**
@@ -33,7 +35,8 @@ export class RecordBuffer {
 
   /** Call it when the write has completed. The buffer shrinks with the batches, so a burst keeps no memory. */
   clear(): void {
-    const isMostlyUnused = this.#bytes.length > Math.max(walBufferBytes.max, unusedFactorMax * this.#length);
+    const isMostlyUnused =
+      this.#bytes.length > Math.max(walBufferBytes.max, Math.min(keptBytesMax, unusedFactorMax * this.#length));
     this.#length = 0;
     if (isMostlyUnused) this.#resize(walBufferBytes.max);
   }

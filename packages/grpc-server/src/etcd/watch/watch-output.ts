@@ -1,3 +1,4 @@
+import type { Http2Clock, Http2Timer } from '@quorate/http2';
 import { assert, InvariantError } from '@quorate/ports';
 import type { ResponseHeader } from '@quorate/protocol';
 import type { PackedEvents, StreamedEvents } from '@quorate/protocol/conventions';
@@ -10,6 +11,13 @@ import { encodeWatchResponse, splitEvents } from './watch-response.ts';
 type Events = PackedEvents | StreamedEvents;
 
 /**
+ * Waiting to free events keeps all of them in memory, while a client is charged only for those that are not sent. So
+ * more than this many bytes wait only for this long, and are then left to the garbage collector.
+ */
+const longWaitBytesMax = 64 * 1024;
+const releaseWaitMsMax = 1000;
+
+/**
  * Writes the responses of a Watch call in order, although some are sent as the client takes them. Each method that
  * writes returns false if the next events should wait for `drained`.
  */
@@ -17,11 +25,13 @@ export class WatchOutput {
   /** A fragment has fewer bytes of events, unless it has only one. */
   readonly fragmentBytes: number;
   readonly #call: StreamCall;
+  readonly #clock: Http2Clock;
   #open: Set<StreamedEvents> | undefined;
   /** Resolves when all is written; undefined if it is. */
   #last: Promise<void> | undefined;
 
-  constructor(call: StreamCall, fragmentBytes: number) {
+  constructor(call: StreamCall, fragmentBytes: number, clock: Http2Clock) {
+    this.#clock = clock;
     this.#call = call;
     this.fragmentBytes = fragmentBytes;
   }
@@ -99,8 +109,17 @@ export class WatchOutput {
   }
 
   /** Call it once, when all of them have been written. */
-  #release({ release }: Events): void {
-    if (release !== undefined) this.#call.whenTaken?.(release);
+  #release(events: Events): void {
+    let { release } = events;
+    if (release === undefined) return;
+    let timer: Http2Timer | undefined;
+    const isWaiting = this.#call.whenTaken?.(() => {
+      timer?.cancel();
+      release?.();
+      release = undefined;
+    });
+    if (!isWaiting || release === undefined || events.byteLength <= longWaitBytesMax) return;
+    timer = this.#clock.setTimer(releaseWaitMsMax, () => (release = undefined));
   }
 
   /** Resolves when everything has been passed to the transport, or the call is over. */

@@ -96,7 +96,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     this.#call = call;
     this.#options = options;
     this.#events = events;
-    this.#output = new WatchOutput(call, options.maxRequestBytes + GRPC_OVERHEAD_BYTES);
+    this.#output = new WatchOutput(call, options.maxRequestBytes + GRPC_OVERHEAD_BYTES, options.clock ?? systemClock);
     this.#holding = options.sharing?.watchers.holdingOf(accountOf(call));
     this.#source = backend.open(this, call);
     this.#permit = (range, caller) => backend.permit?.(range, caller);
