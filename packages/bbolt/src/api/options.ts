@@ -1,7 +1,7 @@
 import type { Clock, Disk, Failpoints, Histogram } from '@quorate/ports';
 import type { Turns } from '@quorate/scheduler';
 import type { DatabaseError } from '../database-error.ts';
-import type { Leaf } from './transaction.ts';
+import type { Leaf, ReadTransaction } from './transaction.ts';
 
 /** Histograms of how long each phase of a commit takes, in seconds. */
 export interface CommitMeasures {
@@ -21,6 +21,10 @@ export interface CommitMeasures {
 export interface OpeningScan {
   /** Name of a top-level bucket without nested buckets. */
   readonly bucket: string;
+  /** Whether the leaves come in descending order. */
+  readonly isFromEnd?: boolean;
+  /** Called before the first leaf, to look up what the scan depends on. The transaction ends with the call. */
+  onStart?(transaction: ReadTransaction): void;
   /** Called with every leaf, in order. A leaf is valid only during the call. */
   onLeaf(leaf: Leaf): void;
 }

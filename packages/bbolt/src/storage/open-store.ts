@@ -201,9 +201,14 @@ async function walk(store: PageStore, meta: Meta, scan: OpeningScan | undefined)
     if (isDeepStrictEqual(scan.meta, meta)) return scan.walked;
     throw damagedFile(store.file?.path, 'it is not at the commit that was checked before');
   }
+  if (scan?.onStart) {
+    using transaction = new Reader(store, () => {});
+    scan.onStart(transaction);
+  }
   const checksums = meta.rootChecksum === 0 ? new Uint32Array(meta.highWater) : undefined;
   const reached = await walkTree(meta, {
     reader: new PageReader(store.cache, store.file, meta.highWater),
+    isFromEnd: scan?.isFromEnd ?? false,
     onProblem: (problem) => {
       throw damagedFile(store.file?.path, problem);
     },

@@ -10,13 +10,13 @@ const path = 'd/db';
 const pageSize = 1024;
 
 /** A database whose bucket `key` has a branch with many leaves. Also returns the branch's page. */
-async function makeDatabase(): Promise<{ disk: SimulatedDisk; db: Database; branch: number }> {
+async function makeDatabase(keys = 100): Promise<{ disk: SimulatedDisk; db: Database; branch: number }> {
   const disk = new SimulatedDisk();
   disk.place('d/other', new Uint8Array(0));
   const db = await Database.open({ disk, path, pageSize });
   for (let commit = 0; commit < 3; commit++) {
     const tx = db.beginWrite();
-    for (let index = 0; index < 100; index++) {
+    for (let index = 0; index < keys; index++) {
       tx.createBucketIfMissing('key').put(toKey(`key ${1000 + index}`), new Uint8Array(50).fill(commit));
     }
     await tx.commit();
@@ -30,8 +30,8 @@ async function makeDatabase(): Promise<{ disk: SimulatedDisk; db: Database; bran
 /**
  * Changes the closed file and reopens it, because the check reads from disk only the pages that are not in the cache.
  */
-async function checkAfter(change: (file: Buffer, branch: number) => void): Promise<string[]> {
-  const { disk, db, branch } = await makeDatabase();
+async function checkAfter(change: (file: Buffer, branch: number) => void, keys?: number): Promise<string[]> {
+  const { disk, db, branch } = await makeDatabase(keys);
   await db.close();
   const file = Buffer.from(disk.contents(path) as Uint8Array);
   change(file, branch);
@@ -65,6 +65,14 @@ it('swapped leaves are found', async () => {
   });
   expect(problems.join('\n')).toMatch(/does not begin with the key that its parent gives/);
   expect(problems.join('\n')).toMatch(/holds keys that its parent places in the page after it/);
+});
+
+it('a leaf in the place of its parent is found', async () => {
+  const problems = await checkAfter((file, root) => {
+    const parent = file.readUInt32LE(childAt(root, 1));
+    file.writeUInt32LE(file.readUInt32LE(childAt(parent, 0)), childAt(root, 1));
+  }, 1000);
+  expect(problems.join('\n')).toMatch(/page \d+ is at a depth that has both leaves and branches/);
 });
 
 it('a child page of the wrong type is found', async () => {

@@ -67,6 +67,24 @@ it('a scan from the end gives the leaves of a tree of three levels in descending
   await database.close();
 });
 
+it('an opening scan can look up a value first, and get the leaves from the end', async () => {
+  const options = { disk: new SimulatedDisk(), path: '/db' };
+  const written = await Database.open(options);
+  const expected = await fill(written, 40_000);
+  await written.close();
+  const seen: string[] = [];
+  const database = await Database.open(options, {
+    bucket: 'all',
+    isFromEnd: true,
+    onStart: (transaction) => void seen.push(`${Buffer.from(transaction.get('small', key(1)) ?? [])}`),
+    onLeaf(leaf) {
+      for (let at = leaf.count - 1; at >= 0; at--) seen.push(`${Buffer.from(leaf.key(at))}`);
+    },
+  });
+  expect(seen).toEqual([`${key(2)}`, ...expected.map((entry) => entry.slice(0, 8)).reverse()]);
+  await database.close();
+});
+
 it('a scan of large, scattered leaves waits for the disk far less often than once a leaf', async () => {
   const disk = new SimulatedDisk();
   const database = await Database.open({ disk, path: '/db', cacheBytes: 100_000 });

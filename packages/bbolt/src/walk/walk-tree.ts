@@ -17,12 +17,19 @@ interface Bound {
   readonly index: number;
 }
 
+/** The pages of one bucket that are equally far from its root. They are all leaves, or all branches. */
+interface Level {
+  hasLeaves?: boolean;
+  below?: Level;
+}
+
 /** A page that another one refers to, with bounds for its keys: at least `min`, below `max`. */
 interface Expected extends PageReference {
   readonly min: Bound | undefined;
   readonly max: Bound | undefined;
   /** The top-level bucket it belongs to; undefined for the bucket of buckets, which may contain only buckets. */
   readonly bucket: string | undefined;
+  readonly level: Level;
 }
 
 export interface WalkOptions {
@@ -36,6 +43,8 @@ export interface WalkOptions {
    * come in the order of their keys. They are valid only during the call.
    */
   readonly onLeaf?: (leaf: Page, bucket: string) => void;
+  /** Whether the leaves of a bucket come in descending order instead. */
+  readonly isFromEnd?: boolean;
   /** Called before each batch of pages is checked. May throw to end the walk. */
   readonly beforeBatch?: () => void;
   /** Awaited between batches. */
@@ -44,13 +53,17 @@ export interface WalkOptions {
 
 /**
  * Visits every page that a tree reaches, nested buckets included, and checks that each is intact, is referred to only
- * once, and has its keys in order and within the bounds given by its parent. Returns the set of pages reached,
- * including overflow pages.
+ * once, and has its keys in order and within the bounds given by its parent. All leaves of a bucket must be at the same
+ * depth. Returns the set of pages reached, including overflow pages.
  */
 export async function walkTree(meta: Meta, options: WalkOptions): Promise<PageBitmap> {
   const walk = new Walk(options);
   await walk.run(meta);
   return walk.reached;
+}
+
+function expectedRoot(id: number, checksum: number, bucket: string | undefined): Expected {
+  return { id, checksum, min: undefined, max: undefined, bucket, level: {} };
 }
 
 class Walk {
@@ -72,7 +85,7 @@ class Walk {
 
   async run({ root, rootChecksum }: Meta): Promise<void> {
     const { pace, reader } = this.#options;
-    this.#stack.push({ id: root, checksum: rootChecksum, min: undefined, max: undefined, bucket: undefined });
+    this.#stack.push(expectedRoot(root, rootChecksum, undefined));
     let batch = this.#nextBatch();
     let fetched = reader.fetch(batch);
     try {
@@ -121,18 +134,26 @@ class Walk {
     }
     this.#options.onPage?.(page);
     this.#checkBounds(expected, page);
+    const { bucket, level } = expected;
+    level.hasLeaves ??= page.isLeaf;
+    if (level.hasLeaves !== page.isLeaf) onProblem(`page ${page.id} is at a depth that has both leaves and branches`);
+    if (page.isLeaf) this.#visitLeaf(page, bucket);
+    else this.#visitBranch(page, expected);
+  }
+
+  #visitBranch(page: Page, expected: Expected): void {
     const { bucket } = expected;
-    if (page.isLeaf) {
-      this.#visitLeaf(page, bucket);
-      return;
-    }
+    expected.level.below ??= {};
+    const level = expected.level.below;
+    const children: Expected[] = [];
     let min: Bound = { page, index: 0 };
     for (let index = 0; index < page.count; index++) {
       const next: Bound = { page, index: index + 1 };
       const max = next.index < page.count ? next : expected.max;
-      this.#children.push({ id: page.child(index), checksum: page.childChecksum(index), min, max, bucket });
+      children.push({ id: page.child(index), checksum: page.childChecksum(index), min, max, bucket, level });
       min = next;
     }
+    this.#children.push(...(this.#options.isFromEnd ? children.reverse() : children));
   }
 
   #checkBounds({ min, max }: Expected, page: Page): void {
@@ -167,7 +188,7 @@ class Walk {
     const value = leaf.value(index);
     const { rootId, rootChecksum } = decodeBucketHeader(value);
     if (rootId !== 0) {
-      this.#children.push({ id: rootId, checksum: rootChecksum, min: undefined, max: undefined, bucket: name });
+      this.#children.push(expectedRoot(rootId, rootChecksum, name));
       return;
     }
     try {
