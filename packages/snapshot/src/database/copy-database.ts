@@ -58,15 +58,23 @@ async function readSnapshot(
       throw new SnapshotError('no-hash', 'snapshot missing hash but --skip-hash-check=false');
     }
     const hash = createHash('sha256');
-    const buffer = new Uint8Array(chunkBytes);
+    const read = async (buffer: Uint8Array, at: number): Promise<Uint8Array> => {
+      const chunk = buffer.subarray(0, databaseBytes - at);
+      if ((await source.read(chunk, at)) === chunk.length) return chunk;
+      throw new SnapshotError('incomplete', `${path} was truncated while it was being read`);
+    };
+    let spare: Uint8Array = new Uint8Array(chunkBytes);
+    let chunk = await read(new Uint8Array(chunkBytes), 0);
     for (let at = 0; at < databaseBytes;) {
-      const count = await source.read(buffer.subarray(0, databaseBytes - at), at);
-      if (count === 0) throw new SnapshotError('incomplete', `${path} was truncated while it was being read`);
-      const chunk = buffer.subarray(0, count);
+      // While one chunk is hashed, other threads write it and read the next.
       const taken = take(chunk, at);
+      at += chunk.length;
+      const next = read(spare, at);
       if (hasHash && !skipHashCheck) hash.update(chunk);
+      // If one fails, the files must not be closed before the other has ended.
+      await Promise.allSettled([taken, next]);
       await taken;
-      at += count;
+      [chunk, spare] = [await next, chunk];
       onProgress?.(at, databaseBytes);
     }
     if (hasHash && !skipHashCheck) await checkHash(source, databaseBytes, hash.digest());

@@ -4,7 +4,8 @@ import type { Clock } from '@quorate/ports';
 import { SeededRandom, SimulatedDisk } from '@quorate/ports/simulated';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { makeSmallDatabase } from '../testdata/small-database.ts';
-import { verifyDatabaseSnapshot } from './copy-database.ts';
+import { copyDatabaseSnapshot, verifyDatabaseSnapshot } from './copy-database.ts';
+import { chunkBytes } from './files.ts';
 import {
   findReceivedDatabase,
   purgeReceivedDatabases,
@@ -101,6 +102,25 @@ describe('verifying', () => {
       disk.place('/d/s', bytes);
       disk.flipBit('/d/s', position, position % 8);
       await expect(verifyDatabaseSnapshot(disk, '/d/s')).rejects.toMatchObject({ code: 'hash-mismatch' });
+    }
+    expect(disk.openFiles).toBe(0);
+  });
+
+  it('copies every chunk of a long file, and fails if any read or write does', async () => {
+    const long = new SeededRandom(1).bytes(3.5 * chunkBytes);
+    disk.place('/d/s', withHash(long));
+    const copy = async () => {
+      const target = await disk.open('/d/copy', 'create');
+      await copyDatabaseSnapshot(disk, '/d/s', target, {}).finally(() => target.close());
+    };
+    await copy();
+    expect(Buffer.compare(disk.contents('/d/copy') as Uint8Array, long)).toBe(0);
+    for (const failing of ['read', 'write']) {
+      for (let chunk = 0; chunk < 4; chunk++) {
+        let count = 0;
+        disk.faults = ({ kind }) => (kind === failing && count++ === chunk ? { kind: 'fail', code: 'io' } : undefined);
+        await expect(copy()).rejects.toMatchObject({ code: 'io' });
+      }
     }
     expect(disk.openFiles).toBe(0);
   });
