@@ -1,20 +1,18 @@
-import { createHash, type Hash } from 'node:crypto';
-import type { ReadTransaction } from '@quorate/bbolt';
-import { crc32c } from '@quorate/crc32c';
-import { knob } from '@quorate/ports';
-import { KeyValue, LeaseRecord } from '@quorate/protocol';
-import { isTombstoneKey, mainOf, readCompactMarks } from '@quorate/protocol/conventions';
+import type { Leaf, OpeningScan, ReadTransaction } from '@quorate/bbolt';
+import { assert, knob } from '@quorate/ports';
+import { LeaseRecord } from '@quorate/protocol';
+import { isTombstoneKey, mainOf, readCompactMarks, revisionKeyBytes } from '@quorate/protocol/conventions';
+import { KeySet } from './key-set.ts';
+import { PairHash } from './pair-hash.ts';
+import { RecordKey } from './record-key.ts';
 
 /** Bytes hashed between two pauses: a few milliseconds of work. */
 const sliceBytes = knob('fingerprintSliceBytes', 512 * 1024, 1024);
 
-/** A `Set` holds only 2^24 values, so the keys are spread over several. */
-const keySets = 16;
-
 const noBytes = new Uint8Array(0);
 
 /** The data of a cluster that was founded without a restore. */
-export const emptyFingerprint: string = fingerprintOf(undefined, { revision: 1, compacted: 0 }, createHash('sha256'));
+export const emptyFingerprint: string = fingerprintOf(undefined, { revision: 1, compacted: 0 }, new PairHash().hex());
 
 /**
  * Summarises everything in a database that decides how a log entry is applied, as a short line for people to compare:
@@ -25,27 +23,75 @@ export const emptyFingerprint: string = fingerprintOf(undefined, { revision: 1, 
  * `pause` is awaited between slices of the work.
  */
 export async function dataFingerprint(transaction: ReadTransaction, pause: () => Promise<unknown>): Promise<string> {
-  const { scheduled = 0, finished = 0 } = readCompactMarks(transaction);
-  const compacted = Math.max(scheduled, finished);
-  const cursor = transaction.bucket('key')?.cursor();
-  const revision = Math.max(1, compacted, cursor?.last() ? mainOf(cursor.key) : 0);
-  const keys = createHash('sha256');
-  const survivors = new Survivors();
+  const scan = new FingerprintScan();
+  scan.onStart(transaction);
   let bytes = 0;
-  for await (const leaves of transaction.scan('key', 'end')) {
+  for await (const leaves of transaction.scan(scan.bucket, 'end')) {
     for (const leaf of leaves) {
-      for (let index = leaf.count - 1; index >= 0; index--) {
-        const [key, value] = [leaf.key(index), leaf.value(index)];
-        // A restore that raises the revision leaves an empty record behind.
-        if (value.length > 0 && (mainOf(key) > compacted || survivors.includes(key, value))) addPair(keys, key, value);
-        bytes += key.length + value.length;
-        if (bytes < sliceBytes.max) continue;
-        bytes = 0;
-        await pause();
-      }
+      scan.onLeaf(leaf);
+      if (leaf.count > 0) bytes += leaf.valueEnd(leaf.count - 1) - leaf.keyStart(0);
+      if (bytes < sliceBytes.max) continue;
+      bytes = 0;
+      await pause();
     }
   }
-  return fingerprintOf(transaction, { revision, compacted }, keys);
+  return scan.fingerprint(transaction);
+}
+
+/** Makes the fingerprint from the pages that `Database.open` reads anyway. */
+export class FingerprintScan implements OpeningScan {
+  readonly bucket = 'key';
+  readonly isFromEnd = true;
+  readonly #pairs = new PairHash();
+  readonly #seen = new KeySet();
+  readonly #key = new RecordKey();
+  /** Of the records up to this revision, only those count that outlast a compaction. */
+  #compacted: number;
+  /** The highest revision of a record with content. */
+  #newest = 0;
+
+  /** `willBeCompacted`: whether all records are going to be marked as compacted before `fingerprint` is called. */
+  constructor(willBeCompacted = false) {
+    this.#compacted = willBeCompacted ? Number.POSITIVE_INFINITY : 0;
+  }
+
+  onStart(transaction: ReadTransaction): void {
+    this.#compacted = Math.max(this.#compacted, compactedRevision(transaction));
+  }
+
+  onLeaf(leaf: Leaf): void {
+    const { bytes } = leaf;
+    for (let index = leaf.count - 1; index >= 0; index--) {
+      const start = leaf.keyStart(index);
+      const valueStart = leaf.valueStart(index);
+      const end = leaf.valueEnd(index);
+      // A restore that raises the revision leaves an empty record behind.
+      if (end === valueStart) continue;
+      // Nearly all records are puts, and a view of each one's name would take a good part of the time.
+      const otherName = valueStart - start === revisionKeyBytes ? undefined : leaf.key(index);
+      const main = otherName ? mainOf(otherName) : mainOf(bytes, start);
+      if (main > this.#newest) this.#newest = main;
+      if (main <= this.#compacted) {
+        // A compaction keeps the newest record of each key, unless that is a deletion.
+        const key = this.#key;
+        key.read(bytes, valueStart, end);
+        if (!this.#seen.add(key.bytes, key.start, key.end) || (otherName && isTombstoneKey(otherName))) continue;
+      }
+      this.#pairs.add(bytes, start, valueStart, end);
+    }
+  }
+
+  /** The same as `dataFingerprint`. Since the scan, the bucket `key` may only have got empty records. Call it once. */
+  fingerprint(transaction: ReadTransaction): string {
+    const compacted = compactedRevision(transaction);
+    assert(
+      Math.min(compacted, this.#newest) === Math.min(this.#compacted, this.#newest),
+      'the scan took the same records for compacted as the database does',
+    );
+    const cursor = transaction.bucket(this.bucket)?.cursor();
+    const revision = Math.max(1, compacted, cursor?.last() ? mainOf(cursor.key) : 0);
+    return fingerprintOf(transaction, { revision, compacted }, this.#pairs.hex());
+  }
 }
 
 /** The revision in a fingerprint. */
@@ -61,38 +107,32 @@ export function awaitsRaise(fingerprint: string | undefined): boolean {
   return fingerprint?.endsWith(raiseSuffix) ?? false;
 }
 
-/** Decides which records outlast a compaction. It must be asked about them from the newest to the oldest. */
-class Survivors {
-  readonly #seen = Array.from({ length: keySets }, () => new Set<string>());
-
-  includes(recordKey: Uint8Array, record: Uint8Array): boolean {
-    const { key } = KeyValue.decode(record);
-    const seen = this.#seen[crc32c(key) % keySets] as Set<string>;
-    const { size } = seen;
-    seen.add(Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1'));
-    return seen.size > size && !isTombstoneKey(recordKey);
-  }
+function compactedRevision(transaction: ReadTransaction): number {
+  const { scheduled = 0, finished = 0 } = readCompactMarks(transaction);
+  return Math.max(scheduled, finished);
 }
 
 function fingerprintOf(
   transaction: ReadTransaction | undefined,
   { revision, compacted }: { readonly revision: number; readonly compacted: number },
-  keys: Hash,
+  keys: string,
 ): string {
   const digest = (buckets: readonly string[], start = '', relevant = (value: Uint8Array) => value) => {
-    const hash = createHash('sha256').update(start);
+    const hash = new PairHash();
+    hash.addText(start);
     for (const name of buckets) {
-      hash.update(name);
+      hash.addText(name);
       transaction?.bucket(name)?.forEach((key, value = noBytes) => {
-        addPair(hash, key, relevant(value));
+        const pair = Buffer.concat([key, relevant(value)]);
+        hash.add(pair, 0, key.length, pair.length);
       });
     }
-    return hash.digest('hex').slice(0, 8);
+    return hash.hex().slice(0, 8);
   };
   // The remaining time of a lease only matters to the leader, which revokes the lease through the log.
   const leases = digest(['lease'], '', (value) => Buffer.from(String(LeaseRecord.decode(value).ttl)));
   const auth = digest(['authUsers', 'authRoles'], authSettings(transaction));
-  const data = `keys=${keys.digest('hex').slice(0, 16)},leases=${leases},auth=${auth},alarms=${digest(['alarm'])}`;
+  const data = `keys=${keys.slice(0, 16)},leases=${leases},auth=${auth},alarms=${digest(['alarm'])}`;
   return `revision=${revision},compacted=${compacted},${data}`;
 }
 
@@ -101,12 +141,4 @@ function authSettings(transaction: ReadTransaction | undefined): string {
   const isEnabled = transaction?.get('auth', Buffer.from('authEnabled'))?.[0] === 1;
   const revision = transaction?.get('auth', Buffer.from('authRevision'));
   return `${isEnabled} ${(revision?.length === 8 && Buffer.from(revision).readBigUInt64BE()) || 1}`;
-}
-
-function addPair(hash: Hash, key: Uint8Array, value: Uint8Array): void {
-  const head = Buffer.allocUnsafe(8 + key.length);
-  head.writeUInt32BE(key.length, 0);
-  head.writeUInt32BE(value.length, 4);
-  head.set(key, 8);
-  hash.update(head).update(value);
 }

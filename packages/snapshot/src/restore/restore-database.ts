@@ -7,11 +7,11 @@ import { encodeConfState } from '../cluster/conf-state-json.ts';
 import { encodeMember } from '../cluster/member-json.ts';
 import { writeAside } from '../database/files.ts';
 import { SnapshotError } from '../snapshot-error.ts';
-import { dataFingerprint, raiseSuffix } from './data-fingerprint.ts';
+import { dataFingerprint, FingerprintScan, raiseSuffix } from './data-fingerprint.ts';
 import { derivedCluster, describedCluster, type NewCluster, withNewIds } from './new-cluster.ts';
 import type { OldMember } from './old-member.ts';
 import type { DatabaseOrigin, NewMemberOptions } from './restore-options.ts';
-import { type RestoredRevision, raiseRevision } from './restored-revision.ts';
+import { compactsAll, type RestoredRevision, raiseRevision } from './restored-revision.ts';
 import { readStoredMembers } from './stored-members.ts';
 
 const text = (words: string): Uint8Array => new TextEncoder().encode(words);
@@ -35,8 +35,10 @@ export async function restoreDatabase(
 ): Promise<RestoredDatabase> {
   const { disk } = options;
   await writeAside(disk, path, `${path}.part`, parentOf(path), (file) => origin.fill(file));
+  // Opening checks every page of the copy. That pass also makes the fingerprint, unless the records will change.
+  const scan = options.isTemporary || origin.complete ? undefined : new FingerprintScan(compactsAll(options));
   // Commits are synced, although nobody uses the file yet: many unwritten pages would hold up every log on the disk.
-  const database = await Database.open({ disk, path });
+  const database = await Database.open({ disk, path }, scan);
   try {
     // A file of a few pages without a valid meta looks like an interrupted creation, so the database would create it
     // again.
@@ -51,7 +53,8 @@ export async function restoreDatabase(
     const highestRevision = Math.max(origin.highestRevision ?? 0, old?.revision ?? 0);
     const facts = { name: origin.name, isAlone, highestRevision };
     const revisions = await inWrite(database, (transaction) => raiseRevision(transaction, options, facts));
-    const fingerprint = options.isTemporary ? undefined : await fingerprintOf(database, options, path, revisions);
+    const data = options.isTemporary ? undefined : await fingerprintOf(database, options, path, scan);
+    const fingerprint = data !== undefined && revisions.awaitsRaise ? `${data}${raiseSuffix}` : data;
     const cluster = described ?? withNewIds(chosen, options, stored, fingerprint);
     await inWrite(database, (transaction) => {
       replaceMembership(transaction, cluster);
@@ -83,12 +86,11 @@ async function fingerprintOf(
   database: Database,
   { disk }: NewMemberOptions,
   path: string,
-  revisions: RestoredRevision,
-) {
+  scan: FingerprintScan | undefined,
+): Promise<string> {
   using transaction = database.beginRead();
   // Asking the disk lets the event loop turn, and a restore has no clock to do that with.
-  const fingerprint = await dataFingerprint(transaction, () => disk.kind(path));
-  return revisions.awaitsRaise ? `${fingerprint}${raiseSuffix}` : fingerprint;
+  return scan?.fingerprint(transaction) ?? (await dataFingerprint(transaction, () => disk.kind(path)));
 }
 
 function replaceMembership(transaction: WriteTransaction, { members }: NewCluster): void {

@@ -50,6 +50,16 @@ export interface RevisionFacts {
   readonly highestRevision: number;
 }
 
+/** Undefined for the default, which is above 0. */
+function chosenRaise({ bumpRevision, isTemporary }: NewMemberOptions): number | undefined {
+  return bumpRevision ?? (isTemporary ? 0 : undefined);
+}
+
+/** Whether `raiseRevision` marks all records as compacted. */
+export function compactsAll(options: NewMemberOptions): boolean {
+  return chosenRaise(options) !== 0 || options.markCompacted === true;
+}
+
 /** Adds an empty record at a higher revision, and schedules a compaction of everything before it. */
 export function raiseRevision(
   transaction: WriteTransaction,
@@ -57,7 +67,7 @@ export function raiseRevision(
   facts: RevisionFacts,
 ): RestoredRevision {
   const latest = latestRevision(transaction);
-  const raise = options.bumpRevision ?? (options.isTemporary ? 0 : undefined);
+  const raise = chosenRaise(options);
   const to = raise === undefined ? defaultRevision(latest, options, facts) : latest + raise;
   if (to > restoredRevisionMax) {
     throw new SnapshotError(
