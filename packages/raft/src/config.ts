@@ -77,6 +77,13 @@ export interface RaftConfig {
   readonly thrifty?: boolean;
 
   /**
+   * Name this node's term in its read requests, so that they count as its confirmation of the leader. Where the two are
+   * a quorum, as in a group of three, a follower's read takes one round trip instead of two. It relies on no clock.
+   * Default false. Nodes may differ in it, and a leader that runs etcd-io/raft ignores the term.
+   */
+  readonly readsConfirmLeader?: boolean;
+
+  /**
    * Maximum bytes of entries (encoded) in one append. No limit by default. A single entry is always sent, whatever its
    * size. A smaller value lets a slow follower recover without holding up the others. A larger one means less overhead.
    * Must not be above `inflightBytesMax`. etcd: 1 MiB.
@@ -181,6 +188,7 @@ export function resolveConfig(config: RaftConfig): ResolvedConfig {
     asyncStorageWrites: config.asyncStorageWrites ?? false,
     applyUnstable: config.applyUnstable ?? false,
     thrifty: config.thrifty ?? false,
+    readsConfirmLeader: config.readsConfirmLeader ?? false,
     messageBytesMax,
     committedBytesPerReadyMax: config.committedBytesPerReadyMax ?? messageBytesMax,
     uncommittedBytesMax: config.uncommittedBytesMax ?? Number.POSITIVE_INFINITY,

@@ -210,6 +210,8 @@ export class RawNode {
   readIndex(context: Uint8Array): void {
     const message = newMessage(MessageType.MsgReadIndex, none);
     message.entries = [{ type: EntryType.EntryNormal, term: 0, index: 0, data: context }];
+    // Not in `term`: etcd-io/raft panics if it has to forward a read that has one.
+    if (this.#raft.config.readsConfirmLeader) message.logTerm = this.#raft.term;
     this.#raft.step(message);
   }
 

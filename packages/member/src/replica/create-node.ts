@@ -20,6 +20,7 @@ export function createNode(id: bigint, booted: BootedMember, options: Options): 
     asyncStorageWrites: true,
     applyUnstable: true,
     thrifty: true,
+    readsConfirmLeader: true,
     messageBytesMax: limits.append.max,
     inflightMessagesMax: limits.appends.max,
     inflightBytesMax: Math.max(limits.append.max, sharing.bytesMax(limits.appendBytes)),

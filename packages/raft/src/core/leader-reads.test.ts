@@ -1,6 +1,6 @@
 import { MessageType, type RaftMessage } from '@quorate/protocol';
 import { describe, expect, it } from 'vitest';
-import { bytes, Group, Member, members, message, snapshotOf, text } from '../testing/group.ts';
+import { bytes, entry, Group, Member, members, message, snapshotOf, text } from '../testing/group.ts';
 
 const { MsgHeartbeat, MsgHeartbeatResp, MsgAppResp, MsgApp } = MessageType;
 
@@ -199,5 +199,74 @@ describe('linearizable reads (thesis, section 6.4)', () => {
     leader.raw.step(message(MessageType.MsgReadIndex, 2, 1));
     group.settle();
     expect(group.member(2).reads).toEqual([]);
+  });
+});
+
+describe('reads that confirm the leader', () => {
+  const options = { readsConfirmLeader: true };
+
+  /** The reads of a member that get a response while all heartbeats are lost. */
+  function readWithoutHeartbeats(group: Group, id: number): string[] {
+    holdHeartbeats(group);
+    group.member(id).raw.readIndex(bytes('x'));
+    group.settle();
+    return contexts(group.member(id));
+  }
+
+  it.each([
+    { size: 3, reader: 2, expected: ['x@2'] },
+    { size: 3, reader: 1, expected: [] },
+    { size: 4, reader: 2, expected: [] },
+    { size: 5, reader: 2, expected: [] },
+  ])('need no heartbeats only if sender and leader are a quorum: $reader of $size', ({ size, reader, expected }) => {
+    const group = new Group(size, options);
+    group.elect(1);
+    expect(readWithoutHeartbeats(group, reader)).toEqual(expected);
+  });
+
+  it('need heartbeats without the option', () => {
+    const group = new Group(3);
+    group.elect(1);
+    expect(readWithoutHeartbeats(group, 2)).toEqual([]);
+  });
+
+  /** The types of the messages with which the leader 1 of term 2 reacts to a request. */
+  function reaction(confState: ReturnType<typeof members>, from: number, logTerm: number, isCommitted = true) {
+    const leader = new Member(1, snapshotOf(confState, 1, 1), options, [], { term: 1, vote: 0n, commit: 1 });
+    const others = [...new Set([...confState.voters, ...confState.votersOutgoing])].slice(1).map(Number);
+    leader.raw.campaign();
+    leader.work();
+    for (const id of others) leader.raw.step(message(MessageType.MsgVoteResp, id, 1, { term: 2 }));
+    leader.work();
+    if (isCommitted) for (const id of others) leader.raw.step(message(MsgAppResp, id, 1, { term: 2, index: 2 }));
+    leader.work();
+    leader.raw.step(message(MessageType.MsgReadIndex, from, 1, { logTerm, entries: [entry(0, 0, 'x')] }));
+    return [...new Set(leader.work().map(({ type }) => type))];
+  }
+
+  const three = members([1, 2, 3], [4]);
+
+  it('count only in the term of the leader', () => {
+    const reactions = [1, 2, 3].map((term) => reaction(three, 2, term));
+    expect(reactions).toEqual([[MsgHeartbeat], [MessageType.MsgReadIndexResp], [MsgHeartbeat]]);
+  });
+
+  it('do not count from a learner, a stranger, or for one half of a joint configuration', () => {
+    const joint = { ...members([1, 2, 3]), votersOutgoing: [1n, 4n, 5n] };
+    for (const types of [reaction(three, 4, 2), reaction(three, 9, 2), reaction(joint, 2, 2), reaction(joint, 4, 2)]) {
+      expect(types).toEqual([MsgHeartbeat]);
+    }
+  });
+
+  it('wait until the leader has committed an entry of its term', () => {
+    expect(reaction(three, 2, 2, false)).toEqual([]);
+  });
+
+  it('keep the term of their sender when another node forwards them', () => {
+    const group = new Group(3, options);
+    group.elect(1);
+    const follower = group.member(2);
+    follower.raw.step(message(MessageType.MsgReadIndex, 3, 2, { logTerm: 77, entries: [entry(0, 0, 'x')] }));
+    expect(follower.work()).toMatchObject([{ from: 3n, to: 1n, term: 0, logTerm: 77 }]);
   });
 });

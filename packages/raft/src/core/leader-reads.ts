@@ -1,5 +1,7 @@
+import { mark } from '@quorate/ports';
 import { emptyBytes, MessageType, type RaftMessage } from '@quorate/protocol';
 import { newMessage, none } from '../message/message.ts';
+import { jointVote } from '../quorum/quorum.ts';
 import type { Progress } from '../tracker/progress.ts';
 import type { Replicator } from './replicator.ts';
 import type { RoleHost } from './role.ts';
@@ -69,12 +71,29 @@ export class LeaderReads {
       this.#respond(request, log.committed);
       return;
     }
+    if (this.#isConfirmedBySender(request)) {
+      mark('a read request confirms the leader');
+      this.#respond(request, log.committed);
+      return;
+    }
     if (this.#waiting.length >= waitingReadsMax) return;
     this.#sequence++;
     this.#waiting.push({ sequence: this.#sequence, index: log.committed, request });
     const self = tracker.get(id);
     if (self) self.readAcknowledged = this.#sequence;
     this.#replicator.sendHeartbeats(this.heartbeatContext());
+  }
+
+  /**
+   * Whether a request needs no heartbeats. Its sender was in this term after the read had begun, and this leader still
+   * is. If the two are a quorum, then every election in a later term needs the vote of one of them, so none had been won
+   * when the read began. All that was committed by then is therefore within this leader's commit index. It does not
+   * matter how late the request arrives, or who has forwarded it: only its sender sets the term.
+   */
+  #isConfirmedBySender({ from, logTerm }: RaftMessage): boolean {
+    const { id, ballot, tracker } = this.#host;
+    if (logTerm !== ballot.term || from === none) return false;
+    return jointVote(tracker.configuration, new Map<bigint, boolean>().set(id, true).set(from, true)) === 'won';
   }
 
   /** The context for the next heartbeat; empty if no reads are waiting. */

@@ -99,6 +99,7 @@ export class Simulation implements Outlet {
       uncommittedBytesMax: random.pick([40, 1_000]),
       stepDownOnRemoval: random.chance(50),
       thrifty: random.chance(50),
+      readsConfirmLeader: random.chance(50),
     };
   }
 

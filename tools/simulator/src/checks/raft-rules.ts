@@ -6,7 +6,7 @@ import type { DiskPromises } from './disk-promises.ts';
 import type { LogPosition, RaftSafety } from './raft-safety.ts';
 import type { Violations } from './violation.ts';
 
-const { MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp, MsgSnap } = MessageType;
+const { MsgApp, MsgAppResp, MsgHeartbeat, MsgHeartbeatResp, MsgReadIndex, MsgSnap } = MessageType;
 const { MsgVote, MsgVoteResp, MsgPreVoteResp } = MessageType;
 
 /** A leader notices within two election timeouts that no quorum responds. Its clock may be slow. */
@@ -99,6 +99,7 @@ export class RaftRules {
     } else if (type === MsgSnap) {
       this.#committed = Math.max(this.#committed, message.snapshot?.metadata.index ?? 0);
     } else if (type === MsgHeartbeatResp) office?.confirmedMs.set(from, this.#cluster.clock.monotonicMs());
+    else if (type === MsgReadIndex) this.#sentRead(message);
     else if (type === MsgVote) this.#checkCandidate(message);
     else if (type === MsgVoteResp && !reject) this.#checkLog(from, this.#candidates.get(`${to} ${term}`), `m${to}`);
     else if (
@@ -126,6 +127,11 @@ export class RaftRules {
   /** A member forwards a question about a lease. Like a response to a heartbeat, that shows which term it is in. */
   asks(id: bigint): void {
     this.#offices.get(this.#memberOf(id)?.term ?? 0)?.confirmedMs.set(id, this.#cluster.clock.monotonicMs());
+  }
+
+  /** A request for a read index shows the term of its sender too, unless a former leader only passes it on. */
+  #sentRead({ from, logTerm }: RaftMessage): void {
+    if (this.#memberOf(from)?.term === logTerm) this.asks(from);
   }
 
   /** Call it when a member has applied an entry. */
