@@ -50,6 +50,7 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
       await failpoints?.hit('beforeServeHTTPLeaseRenew');
       return member.leases.renewAllHere(ids);
     },
+    leaseTimes: (ids, asker) => member.leases.timesHere(ids, asker).catch(tooLate),
     leaseTimeToLive: async ({ leaseTimeToLiveRequest: request }, asker) => {
       if (!request) return undefined;
       const { revision, lease } = await member.leases.timeToLiveHere(request.id, request.keys, asker).catch(tooLate);

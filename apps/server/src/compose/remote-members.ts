@@ -21,11 +21,9 @@ export function remoteMembers(http: PeerHttp, turns: Turns): RemoteMembers {
   return {
     serverVersion: (urls) => client.serverVersion(urls, versionTimeoutMs),
     renewLease: (leaderUrls, id, timeoutMs = leaseTimeoutMs) => client.renewLease(leaderUrls(), id, timeoutMs),
-    renewLeases: (urls, ids, timeoutMs) =>
-      client.renewLeases(urls, ids, timeoutMs).catch((error) => {
-        if (error instanceof PeerError && isLastingRefusal(error.proxyStatus)) return undefined;
-        throw error;
-      }),
+    renewLeases: (urls, ids, timeoutMs) => client.renewLeases(urls, ids, timeoutMs).catch(undefinedIfForbidden),
+    leaseTimes: (urls, ids, timeoutMs, asker) =>
+      client.leaseTimes(urls, ids, timeoutMs, asker).catch(undefinedIfForbidden),
     leaseTimeToLive: async (leaderUrls, id, withKeys, timeoutMs = leaseTimeoutMs, asker = undefined) => {
       const asked = LeaseTimeToLiveRequest.create({ id, keys: withKeys });
       const request = LeaseInternalRequest.create({ leaseTimeToLiveRequest: asked });
@@ -43,6 +41,12 @@ export function remoteMembers(http: PeerHttp, turns: Turns): RemoteMembers {
       }
     },
   };
+}
+
+/** A proxy may allow only etcd's routes. Rethrows any other error. */
+function undefinedIfForbidden(error: unknown): undefined {
+  if (error instanceof PeerError && isLastingRefusal(error.proxyStatus)) return undefined;
+  throw error;
 }
 
 function isLastingRefusal(status = 0): boolean {

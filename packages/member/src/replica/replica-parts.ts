@@ -31,7 +31,7 @@ import { LogCatchUp } from './snapshots/log-catch-up.ts';
 import { LogSnapshots } from './snapshots/log-snapshots.ts';
 import { SnapshotExchange } from './snapshots/snapshot-exchange.ts';
 import { ClusterVersion } from './version/cluster-version.ts';
-import { EntrySupport, runsQuorate } from './version/entry-support.ts';
+import { announces, EntrySupport, runsQuorate } from './version/entry-support.ts';
 import { RevisionRaise } from './version/revision-raise.ts';
 import { Abstention } from './voting/abstention.ts';
 import { AwaitedVoters } from './voting/awaited-voters.ts';
@@ -312,6 +312,7 @@ function leaseParts(options: MemberOptions, { state }: BootedMember, parts: Core
     revision: () => store.revision,
     leaderUrls: () => membership.get(leadership.leaderId)?.peerUrls ?? [],
     takesBatches: () => runsQuorate(transport, leadership.leaderId),
+    takesQuestionBatches: () => announces(transport, leadership.leaderId, 'batchesLeaseTimes') === true,
     confirmLeadership: () => leaseReads.leadership(),
     revoke: (id) => leaseProposals.revoke(id),
   });

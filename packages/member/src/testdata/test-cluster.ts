@@ -225,6 +225,7 @@ export class TestCluster {
         serverVersion: async () => '3.7.1',
         renewLease: async (_urls, leaseId) => this.leader.member.leases.renewHere(leaseId),
         renewLeases: async (_urls, ids) => this.leader.member.leases.renewAllHere(ids),
+        leaseTimes: async (_urls, ids) => this.leader.member.leases.timesHere(ids),
         leaseTimeToLive: async (_urls, leaseId, keys) =>
           (await this.leader.member.leases.timeToLiveHere(leaseId, keys)).lease,
         promote: async (_urls, learnerId) => this.leader.member.membershipRequests.promoteHere(learnerId),

@@ -21,7 +21,14 @@ export const noNetwork: Omit<Network, 'listen'> = {
     urlsOf: () => undefined,
     async stop() {},
   }),
-  remote: { serverVersion: refuse, renewLease: refuse, renewLeases: refuse, leaseTimeToLive: refuse, promote: refuse },
+  remote: {
+    serverVersion: refuse,
+    renewLease: refuse,
+    renewLeases: refuse,
+    leaseTimes: refuse,
+    leaseTimeToLive: refuse,
+    promote: refuse,
+  },
   peers: {
     view: refuse,
     catchUp: refuse,

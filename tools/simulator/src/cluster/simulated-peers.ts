@@ -61,6 +61,10 @@ export class SimulatedPeers implements Peers {
     renewLease: (urls, id, timeoutMs = remoteMsMax) =>
       this.#ask(urls(), timeoutMs, ({ leases }) => leases.renewHere(id)),
     renewLeases: (urls, ids, timeoutMs) => this.#ask(urls, timeoutMs, ({ leases }) => leases.renewAllHere(ids)),
+    leaseTimes: (urls, ids, timeoutMs, asker) => {
+      this.#cluster.rules.asks(this.#machine.id);
+      return this.#ask(urls, timeoutMs, ({ leases }) => leases.timesHere(ids, asker));
+    },
     leaseTimeToLive: (urls, id, keys, timeoutMs = remoteMsMax, asker = undefined) => {
       this.#cluster.rules.asks(this.#machine.id);
       return this.#ask(urls(), timeoutMs, async ({ leases }) => (await leases.timeToLiveHere(id, keys, asker)).lease);

@@ -177,8 +177,8 @@ export const blindMutants: readonly Mutant[] = [
     'a leader tells of a lease before it has applied what is committed',
     {
       file: 'packages/member/src/replica/lease/lease-requests.ts',
-      find: '    const { lessor, barrier, failpoints } = this.#options;\n    await barrier(asker);',
-      replace: '    const { lessor, confirmLeadership, failpoints } = this.#options;\n    await confirmLeadership();',
+      find: '    const { barrier, failpoints } = this.#options;\n    await barrier(asker);',
+      replace: '    const { confirmLeadership, failpoints } = this.#options;\n    await confirmLeadership();',
     },
     'no wrong answer',
   ),

@@ -1,7 +1,8 @@
 import { leaseDrills } from '../run/settings.ts';
 import { fewClients, type Mutant, type Scenario } from './mutant.ts';
 
-const forwarder = 'packages/member/src/replica/lease/renewal-forwarder.ts';
+const forwarder = 'packages/member/src/replica/lease/lease-forwarder.ts';
+const requests = 'packages/member/src/replica/lease/lease-requests.ts';
 const parts = 'packages/member/src/replica/replica-parts.ts';
 const watch = 'packages/mvcc-store/src/watch';
 const frozen = [
@@ -32,7 +33,7 @@ export const leaseMutants: readonly Mutant[] = [
     name: 'renewals-queue-up-for-etcd',
     bug: 'a distant follower has only 24 renewals in flight to a leader that runs etcd',
     known,
-    edits: [{ file: forwarder, find: 'limits.renewalsAtEtcd.max', replace: '24' }],
+    edits: [{ file: requests, find: 'limits.renewalsAtEtcd.max', replace: '24' }],
     scenario: drill('distant leader that runs etcd'),
   },
   {

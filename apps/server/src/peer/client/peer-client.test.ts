@@ -40,6 +40,7 @@ describe('a client of other members', () => {
   ] as const)('takes no lease of a batch for lost after the response %i "%s"', async ([status, text]) => {
     await using other = await saying(text, status, { 'x-etcd-cluster-id': '1' });
     await expect(other.client.renewLeases([other.url], [7n], 2000)).rejects.toThrow();
+    await expect(other.client.leaseTimes([other.url], [7n], 2000)).rejects.toThrow();
   });
 
   it('reaches a member whose stored URL has an IPv4 address in brackets', async () => {
@@ -58,6 +59,11 @@ describe('a client of other members', () => {
     expect(await client.renewLease(urls, 7n, 2000)).toBe(60);
     expect(await client.renewLease(urls, 8n, 2000)).toBeUndefined();
     expect(await client.renewLeases(urls, [8n, -7n, 7n], 2000)).toEqual(['not-found', 'undecided', 60]);
+    expect(await client.leaseTimes(urls, [8n, -1n, 7n], 2000, { memberId: 2n, term: 9e9 })).toEqual([
+      'not-found',
+      { grantedTtl: 9e9, remainingTtl: -1 },
+      { grantedTtl: 9e9, remainingTtl: 7 },
+    ]);
     const request = LeaseInternalRequest.create({ leaseTimeToLiveRequest: LeaseTimeToLiveRequest.create({ id: 7n }) });
     expect(await client.leaseTimeToLive(urls, request, new Turns(new NodeClock()), 2000)).toBeDefined();
     expect(await client.promote(urls, 5n, 2000)).toBe('[{"id":5}]');

@@ -1,8 +1,14 @@
 import { LeaseInternalRequest, LeaseKeepAliveRequest, LeaseKeepAliveResponse } from '@quorate/protocol';
 import { hexId } from '@quorate/protocol/conventions';
 import type { Turns } from '@quorate/scheduler';
+import {
+  decodeOutcomes,
+  decodeTimes,
+  encodeIntegers,
+  type RenewalOutcome,
+  type TimesOutcome,
+} from '../framing/lease-batch.ts';
 import { askerHeaders, decodeLeaseResponse, type LeaseAsker, type LeaseResponse } from '../framing/lease-question.ts';
-import { decodeOutcomes, encodeIntegers, type RenewalOutcome } from '../framing/renewal-batch.ts';
 import { notFromMember } from '../http/member-response.ts';
 import type { PeerHttp, PeerRequest } from '../http/peer-request.ts';
 import { ask, type PeerResponse, textOf } from '../http/peer-response.ts';
@@ -120,6 +126,22 @@ export class PeerClient {
   async renewLeases(urls: readonly string[], ids: readonly bigint[], timeoutMs: number): Promise<RenewalOutcome[]> {
     const request = { path: '/leases/batch', method: 'POST' as const, headers: {}, body: encodeIntegers(ids) };
     return decodeOutcomes((await this.#ask(urls, request, timeoutMs)).body, ids.length);
+  }
+
+  /** Asks for the times of up to 8,192 leases in one request. etcd and Quorate 0.4 respond with status 404. */
+  async leaseTimes(
+    urls: readonly string[],
+    ids: readonly bigint[],
+    timeoutMs: number,
+    asker?: LeaseAsker,
+  ): Promise<TimesOutcome[]> {
+    const request = {
+      path: '/leases/times',
+      method: 'POST' as const,
+      headers: askerHeaders(asker),
+      body: encodeIntegers(ids),
+    };
+    return decodeTimes((await this.#ask(urls, request, timeoutMs)).body, ids.length);
   }
 
   /** Asks the leader about a lease; undefined if the lease does not exist. */

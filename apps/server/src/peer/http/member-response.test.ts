@@ -54,6 +54,7 @@ function questions(): Record<keyof PeerClient, Question> {
     backupTarget: (urls) => client.backupTarget(urls, 'probe', msMax),
     renewLease: (urls) => client.renewLease(urls, 7n, msMax),
     renewLeases: (urls) => client.renewLeases(urls, [7n], msMax),
+    leaseTimes: (urls) => client.leaseTimes(urls, [7n], msMax),
     leaseTimeToLive: (urls) =>
       client.leaseTimeToLive(urls, LeaseInternalRequest.create({}), new Turns(new NodeClock()), msMax),
     promote: (urls) => client.promote(urls, 5n, msMax),

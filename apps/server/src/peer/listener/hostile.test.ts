@@ -228,7 +228,14 @@ describe('a listener for peers', () => {
 
   it('survives arbitrary bytes, on connections and in bodies', async () => {
     await using b = await TestPeer.start(2n);
-    const paths = fc.constantFrom('/raft', '/raft/snapshot', '/leases', '/leases/internal', '/members/hashkv');
+    const paths = fc.constantFrom(
+      '/raft',
+      '/raft/snapshot',
+      '/leases',
+      '/leases/internal',
+      '/leases/times',
+      '/members/hashkv',
+    );
     await fc.assert(
       fc.property(paths, fc.uint8Array({ maxLength: 200 }), fc.boolean(), async (path, bytes, asRequest) => {
         if (!asRequest) {

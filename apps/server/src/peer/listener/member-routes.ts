@@ -7,8 +7,8 @@ import {
 } from '@quorate/protocol';
 import { hexId } from '@quorate/protocol/conventions';
 import type { Turns } from '@quorate/scheduler';
+import { decodeIntegers, encodeOutcomes, encodeTimes } from '../framing/lease-batch.ts';
 import { askerIn, encodeLeaseResponse } from '../framing/lease-question.ts';
-import { decodeIntegers, encodeOutcomes } from '../framing/renewal-batch.ts';
 import { readBody } from '../http/peer-response.ts';
 import { type HashProvenance, PeerRequestError, type PeerRequests } from './peer-requests.ts';
 
@@ -125,6 +125,13 @@ export class MemberRoutes {
     const body = await leaseBody(request);
     const outcomes = await this.#requests.renewLeases(decoded(() => decodeIntegers(body)));
     response.writeHead(200).end(encodeOutcomes(outcomes));
+  }
+
+  async leaseTimes(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const body = await leaseBody(request);
+    const ids = decoded(() => decodeIntegers(body));
+    const times = encodeTimes(await this.#requests.leaseTimes(ids, askerIn(request.headers)));
+    response.writeHead(200, { 'Content-Length': times.length }).end(times);
   }
 
   async leaseTimeToLive(request: IncomingMessage, response: ServerResponse, turns: Turns): Promise<void> {

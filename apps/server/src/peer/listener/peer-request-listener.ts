@@ -89,6 +89,8 @@ function findRoute(
       return { method: 'POST', route: (req, res) => member.renewLease(req, res) };
     case '/leases/batch':
       return { method: 'POST', route: (req, res) => member.renewLeases(req, res) };
+    case '/leases/times':
+      return { method: 'POST', route: (req, res) => member.leaseTimes(req, res) };
     case '/leases/internal':
       return { method: 'POST', route: (req, res) => member.leaseTimeToLive(req, res, options.turns) };
     case '/downgrade/enabled':

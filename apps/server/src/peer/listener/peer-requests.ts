@@ -7,8 +7,8 @@ import type {
   LeaseKeepAliveResponse,
 } from '@quorate/protocol';
 import type { SnapshotBody } from '@quorate/protocol/conventions';
+import type { RenewalOutcome, TimesOutcome } from '../framing/lease-batch.ts';
 import type { LeaseAsker, LeaseResponse } from '../framing/lease-question.ts';
-import type { RenewalOutcome } from '../framing/renewal-batch.ts';
 
 /** What Quorate members add to a hash. */
 export interface HashProvenance {
@@ -59,6 +59,8 @@ export interface PeerRequests {
   renewLease(request: LeaseKeepAliveRequest): Promise<LeaseKeepAliveResponse | undefined>;
   /** Renews many leases, and resolves with the outcomes in the same order. Not in etcd. */
   renewLeases(ids: readonly bigint[]): Promise<readonly RenewalOutcome[]>;
+  /** Resolves with the times of many leases, in the same order. Not in etcd. */
+  leaseTimes(ids: readonly bigint[], asker?: LeaseAsker): Promise<readonly TimesOutcome[]>;
   /** Resolves with undefined if there is no such lease. */
   leaseTimeToLive(request: LeaseInternalRequest, asker?: LeaseAsker): Promise<LeaseResponse | undefined>;
   /** Whether a downgrade of the cluster is in progress. */

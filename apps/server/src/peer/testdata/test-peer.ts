@@ -33,6 +33,8 @@ const requests: PeerRequests = {
     return LeaseKeepAliveResponse.create({ id, ttl: 60 });
   },
   renewLeases: async (ids) => ids.map((id) => (id === 7n ? 60 : id < 0n ? 'undecided' : 'not-found')),
+  leaseTimes: async (ids, asker) =>
+    ids.map((id) => (id === 8n ? 'not-found' : { grantedTtl: asker?.term ?? 0, remainingTtl: Number(id) })),
   leaseTimeToLive: async () => LeaseInternalResponse.create({}),
   downgradeEnabled: async () => false,
 };

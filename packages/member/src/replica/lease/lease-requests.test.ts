@@ -35,6 +35,7 @@ function leader(confirm: (lessor: FakeLessor) => Promise<void> = async () => {})
       serverVersion: async () => '3.7.1',
       renewLease: async () => undefined,
       renewLeases: async () => [],
+      leaseTimes: async () => [],
       leaseTimeToLive: async () => undefined,
       promote: async () => [],
     },
@@ -45,6 +46,7 @@ function leader(confirm: (lessor: FakeLessor) => Promise<void> = async () => {})
     electionMs: 1000,
     leaderUrls: () => [],
     takesBatches: () => true,
+    takesQuestionBatches: () => true,
     confirmLeadership: ask,
     barrier: ask,
     revoke: async (id) => revoked.push(id),
@@ -143,6 +145,43 @@ it('a leader that is deposed in the meantime neither renews nor revokes', async 
   expect(revoked).toEqual([]);
 });
 
+it('a leader that is deposed in the meantime tells no times', async () => {
+  const { requests } = leader(async (lessor) => {
+    lessor.isPrimary = false;
+  });
+  await expect(requests.timesHere([1n])).rejects.toThrow('not a primary lessor');
+});
+
+it('a leader catches up once for the times of many leases, before it looks at any', async () => {
+  const { requests, confirmations } = leader(async (lessor) => {
+    Object.assign(lessor, { lookup: (id: bigint) => (id === 1n ? { grantedTtl: 9, remainingTtl: 4 } : undefined) });
+  });
+  expect(await requests.timesHere([2n, 1n])).toEqual(['not-found', { grantedTtl: 9, remainingTtl: 4 }]);
+  expect(confirmations()).toBe(1);
+});
+
+it.for([
+  [true, 1, 0],
+  [false, 0, 2],
+] as const)('if the leader takes batches (%s), two questions take %i and %i single requests', async (expected) => {
+  const clock = new VirtualClock();
+  const times = { grantedTtl: 9, remainingTtl: 4 };
+  const remote = {
+    leaseTimes: vi.fn(async () => [times, 'not-found']),
+    leaseTimeToLive: vi.fn(async (_: unknown, id: bigint) => (id === 1n ? { ...times, keys: [] } : undefined)),
+  };
+  const leader = { leaderUrls: () => ['url'], takesQuestionBatches: () => expected[0] };
+  const own = { clock, leadership: {}, revision: () => 3, asker: () => {}, requestTimeoutMs: 7000 };
+  const requests = new LeaseRequests({ ...own, ...leader, remote } as unknown as LeaseRequestsOptions);
+  const responses = Promise.all([requests.timeToLive(1n, false), requests.timeToLive(2n, false)]);
+  await clock.runTurns();
+  expect(await responses).toEqual([
+    { revision: 3, lease: { ...times, keys: [] } },
+    { revision: 3, lease: undefined },
+  ]);
+  expect([remote.leaseTimes.mock.calls.length, remote.leaseTimeToLive.mock.calls.length]).toEqual(expected.slice(1));
+});
+
 it('expired leases are revoked once a quorum has confirmed the leader', async () => {
   const { clock, requests, revoked } = leader();
   requests.expired(Array.from({ length: 40 }, (_, at) => BigInt(at)));
@@ -194,5 +233,7 @@ it('a forwarded request that fails after this member was elected ends with a tim
   const leader = { leaderUrls: () => ['url'], takesBatches: () => false };
   const options = { clock, leadership, remote: { renewLease }, ...leader, requestTimeoutMs: 5 };
   const requests = new LeaseRequests(options as unknown as LeaseRequestsOptions);
-  await expect(requests.renew(1n)).rejects.toMatchObject({ code: 'timeout' });
+  const renewal = requests.renew(1n).catch((error) => error);
+  await clock.runTurns();
+  expect(await renewal).toMatchObject({ code: 'timeout' });
 });

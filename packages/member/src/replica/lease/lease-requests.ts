@@ -4,8 +4,8 @@ import type { Lessor } from '../../state/lease/lessor/lessor.ts';
 import { MemberError, type MemberErrorCode } from '../../state/member-error.ts';
 import type { Leadership } from '../leadership/leadership.ts';
 import type { MemberOptions } from '../member-options.ts';
-import type { Asker, LeaseTimeToLive, RenewalOutcome } from '../peers/peer-transport.ts';
-import { RenewalForwarder } from './renewal-forwarder.ts';
+import type { Asker, LeaseTimes, LeaseTimeToLive, RenewalOutcome } from '../peers/peer-transport.ts';
+import { LeaseForwarder } from './lease-forwarder.ts';
 
 /** Pause between two attempts to reach a leader that does not answer, as in etcd. */
 const retryMs = 50;
@@ -38,6 +38,8 @@ export interface LeaseRequestsOptions extends Pick<MemberOptions, 'clock' | 'rem
   readonly leaderUrls: () => readonly string[];
   /** Whether the leader is known to take many renewals in a request. */
   readonly takesBatches: () => boolean;
+  /** The same for questions about the remaining time. */
+  readonly takesQuestionBatches: () => boolean;
   /**
    * Resolves when a quorum has confirmed the leader. Does not wait for entries to be applied, because leases would
    * expire in the meantime.
@@ -77,8 +79,9 @@ export class LeaseRequests {
   readonly #questions = new Gate({ sizeMax: limits.leaseQuestions.max });
   readonly #longLists = new Gate({ sizeMax: limits.leaseKeys.max });
   readonly #expired = new Set<bigint>();
-  /** Created by the first renewal under each leader. */
-  #forwarder: RenewalForwarder | undefined;
+  /** Each is created by its first use under each leader. */
+  #renewals: LeaseForwarder<number> | undefined;
+  #times: LeaseForwarder<LeaseTimes> | undefined;
   #revoking = 0;
   /** When the last successful confirmation of the leader was requested; monotonic milliseconds. */
   #confirmedMs = Number.NEGATIVE_INFINITY;
@@ -88,10 +91,12 @@ export class LeaseRequests {
     this.#attemptMs = Math.max(attemptMsMin, 2 * options.electionMs);
   }
 
-  /** Renewals that wait for the former leader go to the new one. */
+  /** Renewals and questions that wait for the former leader go to the new one. */
   leaderChanged(): void {
-    this.#forwarder?.close();
-    this.#forwarder = undefined;
+    this.#renewals?.close();
+    this.#times?.close();
+    this.#renewals = undefined;
+    this.#times = undefined;
   }
 
   /**
@@ -101,11 +106,20 @@ export class LeaseRequests {
   async renew(id: bigint): Promise<number | undefined> {
     return this.#atLeader(
       () => this.renewHere(id),
-      (deadlineMs) => {
-        this.#forwarder ??= new RenewalForwarder({ ...this.#options, attemptMs: this.#attemptMs });
-        return this.#forwarder.renew(id, deadlineMs);
-      },
+      (deadlineMs) => this.#forwardRenewal(id, deadlineMs),
     );
+  }
+
+  #forwardRenewal(id: bigint, deadlineMs: number): Promise<number | undefined> {
+    const { clock, remote, leaderUrls, takesBatches } = this.#options;
+    this.#renewals ??= new LeaseForwarder({
+      clock,
+      takesBatches,
+      sendBatch: (ids) => remote.renewLeases(leaderUrls(), ids, this.#attemptMs),
+      sendOne: (one) => remote.renewLease(leaderUrls, one, this.#attemptMs),
+      singlesMax: limits.renewalsAtEtcd.max,
+    });
+    return this.#renewals.ask(id, deadlineMs);
   }
 
   /** Renews a lease and returns its TTL, if this member leads and has nothing to wait for. Otherwise, use `renew`. */
@@ -175,23 +189,37 @@ export class LeaseRequests {
   ): Promise<LeaseResponse> {
     return this.#atLeader(
       () => this.#lookUp(id, withKeys, 'beforeLookupWhenLeaseTimeToLive', { isAbandoned, mayEncode }),
-      (deadlineMs) => this.#askLeader(id, withKeys, deadlineMs),
+      (deadlineMs) => (withKeys ? this.#askForKeys(id, deadlineMs) : this.#askForTimes(id, deadlineMs)),
     );
   }
 
-  async #askLeader(id: bigint, withKeys: boolean, deadlineMs: number): Promise<LeaseResponse> {
+  async #askForTimes(id: bigint, deadlineMs: number): Promise<LeaseResponse> {
+    const { clock, remote, leaderUrls, asker, takesQuestionBatches } = this.#options;
+    this.#times ??= new LeaseForwarder<LeaseTimes>({
+      clock,
+      takesBatches: takesQuestionBatches,
+      sendBatch: (ids) => remote.leaseTimes(leaderUrls(), ids, this.#attemptMs, asker()),
+      sendOne: (one) =>
+        this.#questions.run(() => remote.leaseTimeToLive(leaderUrls, one, false, this.#attemptMs, asker())),
+      singlesMax: limits.leaseQuestions.max,
+    });
+    // The response of an etcd leader does not include a revision.
+    const revision = this.#options.revision();
+    const times = await this.#times.ask(id, deadlineMs);
+    return { revision, lease: times && { grantedTtl: times.grantedTtl, remainingTtl: times.remainingTtl, keys: [] } };
+  }
+
+  async #askForKeys(id: bigint, deadlineMs: number): Promise<LeaseResponse> {
     const { clock, remote, lessor, leaderUrls, requestTimeoutMs } = this.#options;
     const { asker, authRevision, barrier } = this.#options;
     const ask = async () => {
       if (clock.monotonicMs() > deadlineMs) throw new MemberError('timeout');
-      // The response of an etcd leader does not include a revision.
       const revision = this.#options.revision();
-      const timeoutMs = withKeys ? requestTimeoutMs : this.#attemptMs;
-      return { revision, lease: await remote.leaseTimeToLive(leaderUrls, id, withKeys, timeoutMs, asker()) };
+      return { revision, lease: await remote.leaseTimeToLive(leaderUrls, id, true, requestTimeoutMs, asker()) };
     };
-    const isLong = withKeys && (lessor.keyCount(id) ?? 0) > shortListKeysMax;
+    const isLong = (lessor.keyCount(id) ?? 0) > shortListKeysMax;
     const response = await (isLong ? this.#longLists : this.#questions).run(ask);
-    if (withKeys && authRevision() !== 0 && authRevision() !== response.lease?.authRevision) await barrier();
+    if (authRevision() !== 0 && authRevision() !== response.lease?.authRevision) await barrier();
     return response;
   }
 
@@ -200,15 +228,31 @@ export class LeaseRequests {
     return this.#lookUp(id, withKeys, 'beforeLookupWhenForwardLeaseTimeToLive', { asker });
   }
 
+  /** Like `timeToLiveHere` for many leases, without their keys. */
+  async timesHere(ids: readonly bigint[], asker?: Asker): Promise<(LeaseTimes | 'not-found')[]> {
+    const { lessor } = this.#options;
+    await this.#awaitLookup('beforeLookupWhenForwardLeaseTimeToLive', asker);
+    if (!lessor.isPrimary) throw new MemberError('not-primary-lessor');
+    return ids.map((id) => {
+      const info = lessor.lookup(id);
+      return info ? { grantedTtl: info.grantedTtl, remainingTtl: info.remainingTtl } : 'not-found';
+    });
+  }
+
+  async #awaitLookup(point: FailpointName, asker: Asker | undefined): Promise<void> {
+    const { barrier, failpoints } = this.#options;
+    await barrier(asker);
+    await failpoints?.hit(point);
+  }
+
   async #lookUp(
     id: bigint,
     withKeys: boolean,
     point: FailpointName,
     { isAbandoned, mayEncode, asker }: { isAbandoned?: () => boolean; mayEncode?: boolean; asker?: Asker | undefined },
   ): Promise<LeaseResponse> {
-    const { lessor, barrier, failpoints } = this.#options;
-    await barrier(asker);
-    await failpoints?.hit(point);
+    const { lessor } = this.#options;
+    await this.#awaitLookup(point, asker);
     if (!lessor.isPrimary) throw new MemberError('not-primary-lessor');
     const info = lessor.lookup(id);
     const revision = this.#options.revision();

@@ -49,10 +49,14 @@ export interface Asker {
   readonly term: number;
 }
 
-/** The details of a lease that clients may see. */
-export interface LeaseTimeToLive {
+/** In seconds. The remaining time is negative if the lease has expired and waits to be revoked. */
+export interface LeaseTimes {
   readonly grantedTtl: number;
   readonly remainingTtl: number;
+}
+
+/** The details of a lease that clients may see. */
+export interface LeaseTimeToLive extends LeaseTimes {
   readonly keys: readonly Uint8Array[];
   /** In place of `keys`, if the caller allows it: the parts of that field of a `LeaseTimeToLiveResponse`. */
   readonly encodedKeys?: readonly Uint8Array[];
@@ -81,6 +85,13 @@ export interface RemoteMembers {
     ids: readonly bigint[],
     timeoutMs: number,
   ): Promise<readonly RenewalOutcome[] | undefined>;
+  /** Like `renewLeases`, but only asks for their times. The leader must have announced `batchesLeaseTimes`. */
+  leaseTimes(
+    urls: readonly string[],
+    ids: readonly bigint[],
+    timeoutMs: number,
+    asker: Asker,
+  ): Promise<readonly (LeaseTimes | 'not-found')[] | undefined>;
   /** Asks the leader about a lease; undefined if the lease does not exist. */
   leaseTimeToLive(
     leaderUrls: () => readonly string[],

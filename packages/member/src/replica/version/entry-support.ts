@@ -6,10 +6,10 @@ import type { PeerTransport } from '../peers/peer-transport.ts';
 
 /**
  * What etcd and Quorate 0.4.0 cannot do. Add every kind of entry that a release introduces, and every change to the
- * meaning of an existing one under a name of its own. `showsPositions` is no entry: such a member tells how far it has
- * seen the others' logs.
+ * meaning of an existing one under a name of its own. Two are not entries: with `showsPositions` a member tells how far
+ * it has seen the others' logs, and with `batchesLeaseTimes` it tells the times of many leases in one response.
  */
-const newerKinds = ['revisionRaise', 'showsPositions'] as const;
+const newerKinds = ['revisionRaise', 'showsPositions', 'batchesLeaseTimes'] as const;
 
 /**
  * Only 0.4.0 reads these. If a peer lacks them, it refuses the first user, renews leases one by one, and compares no

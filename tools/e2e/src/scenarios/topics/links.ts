@@ -57,6 +57,9 @@ async function behindProxies(members: readonly MemberProcess[]): Promise<void> {
   proxy.forbidden = '/leases/batch';
   const renewed = await call<{ result?: { TTL?: string } }>(second, 'lease/keepalive', { ID });
   assert.ok(isAlive(Number(renewed.result?.TTL)), "a proxy that only allows etcd's routes prevents renewals");
+  proxy.forbidden = '/leases/times';
+  const left = await call<{ TTL?: string }>(second, 'lease/timetolive', { ID });
+  assert.ok(isAlive(Number(left.TTL)), "a proxy that only allows etcd's routes prevents questions about leases");
   proxy.forbidden = undefined;
 
   const told: Promise<number | undefined>[] = [];
