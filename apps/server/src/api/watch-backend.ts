@@ -120,6 +120,10 @@ function openGuarded(
     watcher.wasEntitled ||= member.state.auth.isEnabled;
     return true;
   };
+  /** One for all watchers, of which there can be a hundred thousand. */
+  function check(this: Watcher): void {
+    if (!hasRight(this)) end(this);
+  }
   /** The store and the sink may be at work, so the watcher ends afterwards. */
   const refuse = (watcher: Watcher) => {
     refused.add(watcher);
@@ -166,7 +170,7 @@ function openGuarded(
         endSpan: record?.trace?.watcher(options, tracedRequests.get(options.key) ?? creationOf(options)),
         wasEntitled: member.state.auth.isEnabled,
         isEnding: false,
-        check: () => hasRight(watcher) || end(watcher),
+        check,
       };
       watchers.set(options.watchId, watcher);
       // The rules may have changed since it was authorized.

@@ -1,5 +1,6 @@
+import { isOpenEnd } from '@quorate/protocol';
 import type { WatcherOptions, WatchSink } from '@quorate/protocol/conventions';
-import { keyText, rangeEndOf } from '../tree-index/key-text.ts';
+import { keyText } from '../tree-index/key-text.ts';
 import { type Delivery, EventPack, type Overflow } from './event-pack.ts';
 import type { KeyAt, WatchEvent } from './watch-event.ts';
 
@@ -8,6 +9,9 @@ const prevKv = 1;
 const withoutDeletes = 2;
 const withoutPuts = 4;
 const withoutChunks = 8;
+
+/** V8 keeps arrays of up to so many bytes in its heap. */
+const heapBytesMax = 64;
 
 const goldenRatio = (Math.sqrt(5) - 1) / 2;
 
@@ -73,11 +77,11 @@ export class Watcher {
     this.stream = stream;
     this.id = options.watchId;
     // An empty key means the smallest possible key.
-    const start = options.key.length === 0 ? Uint8Array.of(0) : options.key;
-    const end = rangeEndOf(start, options.rangeEnd);
-    this.start = keyText(start);
-    this.isExact = options.rangeEnd.length === 0;
-    this.end = end === undefined ? undefined : keyText(end);
+    const { key, rangeEnd } = options;
+    this.start = key.length === 0 ? '\0' : textOf(key);
+    this.isExact = rangeEnd.length === 0;
+    if (this.isExact) this.end = `${this.start}\0`;
+    else this.end = isOpenEnd(rangeEnd) ? undefined : textOf(rangeEnd);
     this.startRevision = options.startRevision;
     this.prevKv = options.prevKv;
     this.variant =
@@ -102,7 +106,7 @@ export class Watcher {
  * The watchers of exactly the same keys, and their next events. Watchers with the same options share one delivery.
  */
 export class WatcherSet {
-  readonly watchers: Watcher[] = [];
+  watchers: Watcher[] = [];
   /** The revisions of the next events, in order. Contains either all events of a revision or none. */
   readonly revisions: number[] = [];
   /** Number of the next events, including those that no watcher wants. */
@@ -110,14 +114,17 @@ export class WatcherSet {
   /** Where `inTurn` begins, as a share of all watchers. */
   #start = 0;
   /** Usually one. */
-  readonly #variants: Variant[] = [];
+  #variants: Variant[] = [];
 
   add(watcher: Watcher): void {
     watcher.set = this;
-    watcher.place = this.watchers.push(watcher) - 1;
+    watcher.place = this.watchers.length;
+    // Most sets never get a second watcher, and `push` would make room for 17.
+    if (watcher.place === 0) this.watchers = [watcher];
+    else this.watchers.push(watcher);
     const variant = this.#variantOf(watcher);
     if (variant !== undefined) variant.watcherCount++;
-    else this.#variants.push({ options: watcher.variant, watcherCount: 1, pack: undefined });
+    else this.#variants = this.#variants.concat({ options: watcher.variant, watcherCount: 1, pack: undefined });
   }
 
   remove(watcher: Watcher): void {
@@ -185,6 +192,11 @@ export class WatcherSet {
   #variantOf({ variant }: Watcher): Variant | undefined {
     return this.#variants.find(({ options }) => options === variant);
   }
+}
+
+/** Like `keyText`, which would move a small array out of the heap for as long as the watcher's owner keeps it. */
+function textOf(key: Uint8Array): string {
+  return key.length > heapBytesMax ? keyText(key) : Reflect.apply(String.fromCharCode, undefined, key);
 }
 
 function passes({ isDelete }: WatchEvent, options: number): boolean {

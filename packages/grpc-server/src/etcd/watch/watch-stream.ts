@@ -1,5 +1,5 @@
 import { type Http2Timer, systemClock } from '@quorate/http2';
-import { FilterType, isOpenEnd, type WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
+import { emptyBytes, FilterType, isOpenEnd, type WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
 import type { PackedEvents, StreamedEvents, WatchSink, WatchSource } from '@quorate/protocol/conventions';
 import type { Holding, Slices } from '@quorate/scheduler';
 import { accountOf } from '../../rpc/account-of.ts';
@@ -246,11 +246,12 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
 
   #create(received: WatchCreateRequest): void {
     // Copies do not keep the whole received chunk alive, and the store keeps them for the watcher's lifetime.
-    const key = received.key.length === 0 ? zeroKey : Uint8Array.from(received.key);
-    const request = { ...received, key, rangeEnd: Uint8Array.from(received.rangeEnd) };
+    const key = received.key.length === 0 ? zeroKey : new Uint8Array(received.key);
+    const rangeEnd = received.rangeEnd.length === 0 ? emptyBytes : new Uint8Array(received.rangeEnd);
+    const request = { ...received, key, rangeEnd };
     const decision = this.#decide(request);
     if (typeof decision === 'function' && this.#order.isEmpty) decision();
-    else this.#order.addCreation(key.length + request.rangeEnd.length, Promise.resolve(decision));
+    else this.#order.addCreation(key.length + rangeEnd.length, Promise.resolve(decision));
   }
 
   /** Returns what responds to a creation. */
