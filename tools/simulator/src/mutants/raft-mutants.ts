@@ -229,6 +229,18 @@ export const raftMutants: readonly (Edit & { readonly bug: string })[] = [
     replace: 'const confirmed = this.#sequence;',
   },
   {
+    bug: 'lets a read request of another term confirm it',
+    file: 'packages/raft/src/core/leader-reads.ts',
+    find: 'logTerm !== ballot.term ||',
+    replace: 'logTerm === 0 ||',
+  },
+  {
+    bug: 'lets a read request confirm it, although the two are no quorum',
+    file: 'packages/raft/src/core/leader-reads.ts',
+    find: ".set(from, true)) === 'won';",
+    replace: ".set(from, true)) !== 'lost';",
+  },
+  {
     bug: 'keeps its term when it hears of a higher one',
     file: 'packages/raft/src/core/raft.ts',
     find: '      default:\n        this.becomeFollower(message.term, none);',
