@@ -23,7 +23,7 @@ export function backupFindings(view: ClusterView): Finding[] {
       : []),
   ];
   const rivals =
-    "The backup target may have a timeline of another cluster with this id, such as a clone or this one before it lost its data, or later writes of the cluster that it was restored from. So a restore needs --point, or --cluster if the ids differ, and that timeline does not expire. The leader's log names the TIMELINE of this cluster.";
+    "The backup target has another timeline that may hold the right data. It may be from a clone, from before this cluster lost its data, or from the cluster that this one was restored from. That timeline does not expire, and a restore must choose with --point, or with --cluster if the ids differ. The leader's log names the TIMELINE of this cluster.";
   const notes = [
     ended > 0 &&
       problems.length > 0 &&

@@ -17,6 +17,6 @@ export const hints = {
   'old-backups': 'The list says how to remove them.',
   'unseen-certificates': 'Check them yourself.',
   'set-aside':
-    'Once the cluster is healthy, delete member.damaged-* in its data directory, and the like beside its --wal-dir.',
+    'Once the cluster is healthy, delete member.damaged-* in its data directory, and the old logs beside its --wal-dir if it has one.',
   ...suspendedFeatures,
 } as const satisfies Record<string, string>;

@@ -115,7 +115,7 @@ export const ofQuorum = {
     advice: 'Start the member that it waits for.',
     cases: {
       waiting:
-        'Start {awaited}. Or, if {member} has not run since its files were copied, as after a move, say so: create the file {file} while it runs. If it has, that gives up the writes that only {awaited} had. If they are lost for good, restart {member} with --lost-members={ids}, which gives up those writes too.',
+        'Start {awaited}. If you only moved {member}, and copied its files after it had stopped, create the file {file} while it runs. Do not do that with an older copy, or writes can be lost. To go on without {awaited} for good, restart {member} with --lost-members={ids}. That loses the writes that only {awaited} had.',
     },
     alerts: 'member-down',
   },
@@ -252,13 +252,13 @@ export const ofQuorum = {
       origins:
         'Stop the side whose data you do not want, and delete nothing. Then bring its members into the other with `quoratectl member replace`, each with an empty data directory.',
       blank:
-        'Nothing was written to it. If its disk is only not mounted, mount it. Otherwise move {directory} aside, and start it again while that cluster runs: it then joins, or asks for `quoratectl member replace {name}` first. To have a new, empty cluster instead, stop the old members first.',
-      join: 'To join that cluster, move {directory} aside, and start this member again. If it has run there before, first run `quoratectl member replace {name}` against it.',
+        'Nothing was written to it. If its disk is only not mounted, mount it. Otherwise move {directory} aside, and start it again while that cluster runs. It then joins, or tells you to run `quoratectl member replace {name}`. For a new, empty cluster, stop the old members first.',
+      join: 'To join that cluster, move {directory} aside. If this member has been part of that cluster, run `quoratectl member replace {name}` there. Then start this member again.',
       add: 'To join that cluster, move {directory} aside, run `quoratectl member add {name}` with its --peer-urls against it, and start this member with the flags that it prints.',
       'restore-all':
         'Restore every member from the same snapshot if you want this data instead: stop them all, and run `{command}` on each, with its own name and directory.',
       'keep-own':
-        'To keep this data instead, stop that cluster, and start this member again. If it has no quorum then, or still refuses, start it once with --force-new-cluster.',
+        'To keep this data instead, stop that cluster, and start this member again. If this member exits again or gets no quorum, start it once with --force-new-cluster.',
       'restored-alone':
         'To restore all members, stop them, and run `{command}` on each, with its own name and directory. To go on with this one alone, stop the others, and let --initial-cluster name only this member.',
       'forced-after-restore':
@@ -272,7 +272,7 @@ export const ofQuorum = {
       'others-files':
         'Start it with its own data directory. If that is lost, move {directory} aside, and run `quoratectl member replace {name}`.',
       forced:
-        'To rejoin that cluster, remove --force-new-cluster; if that was forced too, add this member to it anew. To give up its writes, stop its members, and start this one again.',
+        'To rejoin that cluster, remove --force-new-cluster. If that cluster was itself forced, it has removed this member, so also run `quoratectl member add` there. To discard the writes of that cluster instead, stop its members, and start this one again.',
       backups:
         'If the disk is only not mounted, mount it. Otherwise restore the data with `{command}`. To begin empty, choose another --backup-to.',
       mismatch:

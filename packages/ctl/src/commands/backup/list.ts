@@ -108,10 +108,10 @@ function warningsOf(catalog: Catalog): readonly string[] {
   if (isSuspect(catalog))
     warnings.push(`timeline ${timeline} is suspect: a member whose data differed has written to it`);
   for (const id of unsharedWith(catalog))
-    warnings.push(`timeline ${timeline} may go on elsewhere: member ${id} does not see this target`);
+    warnings.push(`timeline ${timeline} may lack later changes, because member ${id} does not see this target`);
   if (last?.copies.at(-1)?.isUnconfirmed) warnings.push(`timeline ${timeline} ends with ${unconfirmedBase}`);
   if (last !== undefined && !isBefore(last.to, end)) return warnings;
-  return [...warnings, `timeline ${timeline} has changes up to revision ${end.revision} that no base backup leads to`];
+  return [...warnings, `timeline ${timeline} cannot be restored up to revision ${end.revision}, because a base backup or a segment is missing`];
 }
 
 /** Says why each timeline that has ended is still there. */
@@ -127,7 +127,7 @@ async function* notesOn(catalogs: readonly Catalog[], place: BackupPlace, from: 
 async function whyKept(catalog: Catalog, all: readonly Catalog[], place: BackupPlace): Promise<string> {
   const ofCluster = all.filter(({ timeline }) => timeline.clusterId === catalog.timeline.clusterId).toReversed();
   const inUse = ofCluster.filter((each) => !hasEnded(each));
-  if (inUse.length === 0) return 'does not expire while no cluster with its id stores backups here';
+  if (inUse.length === 0) return 'does not expire, because its cluster no longer writes here';
   if (inUse.every(({ copies }) => copies.length === 0)) return 'is kept at least until the next one has a base backup';
   // Without the key, the list cannot tell. What it says then is still true.
   const reading = { target: place.target, format: { ...place, compression: zstd } };

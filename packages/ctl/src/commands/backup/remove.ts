@@ -56,7 +56,7 @@ export function cautionOn(catalog: Catalog, all: readonly Catalog[]): string {
     ({ timeline, copies }) => timeline.clusterId === catalog.timeline.clusterId && copies.length > 0,
   );
   return newest === catalog
-    ? '. It is the newest backup of its cluster, which may still run if the target is full or unreachable'
+    ? '. It is the newest backup of its cluster. Make sure that the cluster is gone, and not just unable to write here'
     : '';
 }
 

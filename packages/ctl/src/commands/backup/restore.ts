@@ -116,10 +116,10 @@ function* warningsOf(restored: RestoredBackup): Generator<string> {
       'Once it runs, clear the alarm with: quoratectl alarm disarm';
   }
   if (!hasExactState) {
-    yield 'the backups do not have the users, roles and leases of exactly this point, so they are from an earlier one';
+    yield 'users, roles and leases are restored from an earlier point, because the backups lack those of this one';
   }
   if (raise > 0 && !restored.revisions.awaitsRaise && revision + raise <= highestRevision) {
-    yield `the target has revision ${highestRevision} already, and this member begins at ${revision + raise}. That is right ` +
-      `if it joins members that were restored to this point. For a new cluster, use --point ${point}`;
+    yield `this member begins at revision ${revision + raise}, but the backups already reach ${highestRevision}, so a new cluster would ` +
+      `repeat revisions. For a new cluster, restore again with --point ${point}. To join members that began there too, go on`;
   }
 }

@@ -69,7 +69,7 @@ export const ofBackups: readonly Fault[] = [
       await member.wipe();
       member.restart();
       await writes([member], 'new');
-      await signals.raised(/may have a timeline of another cluster/);
+      await signals.raised(/has another timeline that may hold the right data/);
       const [, timeline = ''] = /backup base --make-default (\S+?)[`"\\ ]/.exec(member.log.raw.join('\n')) ?? [];
       const { status, stderr } = await signals.ctl('backup', 'base', '--make-default', timeline);
       assert.equal(status, 0, stderr);
