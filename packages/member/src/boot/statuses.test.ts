@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import {
   type DatabaseEvent,
@@ -36,3 +37,50 @@ it('only a copy is confirmed, and only a majority outvotes', () => {
   expect(() => databaseAfterAll({ kind: 'confirmed' })).toThrow('confirmed does not lead from own');
   expect(() => databaseAfterAll({ ...outvoted, wrong: { problem: '', trusted: [] } })).toThrow('from own to wrong');
 });
+
+const page = readFileSync(new URL('../../../../docs/recovery.md', import.meta.url), 'utf8');
+
+/** The cells of the page's row for an event. */
+function documented(kind: string): string[] {
+  const row = page.split('\n').findLast((line) => line.startsWith(`| \`${kind}\` |`)) ?? '';
+  const cells = row.split('|').slice(3, -1);
+  return cells.map((cell) => cell.replaceAll('`', '').trim());
+}
+
+/** For each status, the names of those that the event leads to from any of its examples. */
+function actual<Status extends { name: string }>(statuses: Status[][], after: (before: Status) => Status): string[] {
+  const namesAfter = (before: Status) => {
+    try {
+      return [after(before).name];
+    } catch {
+      return [];
+    }
+  };
+  return statuses.map((examples) => [...new Set(examples.flatMap(namesAfter))].join(', '));
+}
+
+it.each<LogEvent>([
+  { kind: 'found-unused' },
+  doubted,
+  { kind: 'shown-outdated', acknowledged: 7 },
+  { kind: 'filled' },
+  { kind: 'caught-up' },
+])('the page on recovery shows where $kind leads a log', (event) => {
+  const notes = [{ isNew: true }, {}, { doubt: 'copied' }, { doubt: 'copied', acknowledged: 7 }] as const;
+  const statuses = notes.map((each) => [logStatusOf(each)]);
+  expect(documented(event.kind)).toEqual(actual(statuses, (before) => logAfter(before, event)));
+});
+
+const foundWrong = { kind: 'found-wrong', wrong: { problem: 'it contradicts itself', trusted: [] } } as const;
+
+it.each<DatabaseEvent>([copied, { kind: 'confirmed' }, foundWrong, outvoted, { kind: 'cleared' }])(
+  'the page on recovery shows where $kind leads a database',
+  (event) => {
+    const statuses = [
+      [databaseAfterAll()],
+      [databaseAfterAll(copied)],
+      ...[foundWrong, outvoted].map((cause) => [databaseAfterAll(cause), databaseAfterAll(cause, copied)]),
+    ];
+    expect(documented(event.kind)).toEqual(actual(statuses, (before) => databaseAfter(before, event)));
+  },
+);

@@ -13,7 +13,8 @@ const page = read('docs/recovery.md');
 const [member, checks] = [sourcesIn('packages/member/src'), sourcesIn('tools/simulator/src/{checks,origins}')];
 
 it('the page on recovery has a heading for each invariant', () => {
-  expect(Array.from(page.matchAll(/^### (.*)/gm), ([, name]) => name?.toLowerCase())).toEqual(recoveryInvariants);
+  const section = page.split(/^## /m).find((part) => part.startsWith('Invariants')) ?? '';
+  expect(Array.from(section.matchAll(/^### (.*)/gm), ([, name]) => name?.toLowerCase())).toEqual(recoveryInvariants);
 });
 
 it.each(recoveryInvariants)('members assert "%s", and the simulator checks it', (name) => {
