@@ -17,14 +17,14 @@ const introduction = `# Commands of quoratectl
 /** The pages that explain a command. */
 const pages: Partial<Record<string, string>> = {
   auth: '[Users, teams and TLS](access.md)',
-  backup: '[Backups](backup.md)',
+  backup: '[Backups](backup.md), [When things are lost](lost.md)',
   cluster: '[Several clusters](../apps/ctl/README.md#several-clusters)',
   console: '[The web console](console.md)',
   doctor: '[Diagnosing](diagnosing.md)',
   import: '[the formats](../apps/ctl/README.md#import)',
   member: '[Members](operating.md#members)',
   shadow: '[Trying it beside etcd](trying.md#4-shadow-production)',
-  snapshot: '[Backup and restore](operating.md#backup-and-restore)',
+  snapshot: '[Snapshots](backup.md#snapshots), [When things are lost](lost.md#restore-the-cluster)',
   top: '[Diagnosing](diagnosing.md#clients)',
   usage: '[Diagnosing](diagnosing.md#space)',
 };
