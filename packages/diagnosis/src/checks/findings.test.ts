@@ -346,7 +346,7 @@ it('warns of another cluster with the same id in the backup target', () => {
       three({}, { metrics: `quorate_backup_rival_timelines ${count}\nquorate_backup_missing_seconds ${60 * count}\n` }),
     );
   expect(withRivals(0)).toEqual([]);
-  expect(withRivals(1)).toEqual(like(/^warning: .*another cluster with this id.*needs --point/));
+  expect(withRivals(1)).toEqual(like(/^warning: .*another timeline.*must choose with --point/));
 });
 
 it('warns of members that do not share a backup target', () => {

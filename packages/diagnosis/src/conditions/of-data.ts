@@ -29,7 +29,7 @@ export const ofData = {
     cases: {
       repairing: 'If it does not repair itself within minutes, its log says why.',
       outvoted: outvoted,
-      either: `Its log says whether a majority has outvoted it. If so, restart it with --auto-replace, and it takes the data of the majority. It repairs other damage alone: if it does not repair itself within minutes, its log says why.`,
+      either: `If a majority has outvoted it, restart it with --auto-replace, and it takes the data of the majority. Other damage needs no action. If it does not repair itself within minutes, its log says why.`,
       exhausted: `It will not try again. ${allowMore('member/repairs in its data directory')}`,
       'no-more-repairs': allowMore('{file}'),
       alone: 'It may not survive a restart. Restore it from a backup.',

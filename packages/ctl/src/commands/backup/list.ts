@@ -111,7 +111,10 @@ function warningsOf(catalog: Catalog): readonly string[] {
     warnings.push(`timeline ${timeline} may lack later changes, because member ${id} does not see this target`);
   if (last?.copies.at(-1)?.isUnconfirmed) warnings.push(`timeline ${timeline} ends with ${unconfirmedBase}`);
   if (last !== undefined && !isBefore(last.to, end)) return warnings;
-  return [...warnings, `timeline ${timeline} cannot be restored up to revision ${end.revision}, because a base backup or a segment is missing`];
+  return [
+    ...warnings,
+    `timeline ${timeline} cannot be restored up to revision ${end.revision}, because a base backup or a segment is missing`,
+  ];
 }
 
 /** Says why each timeline that has ended is still there. */

@@ -1,4 +1,4 @@
-import { hexId } from '@quorate/protocol/conventions';
+import { hex16 } from '@quorate/protocol/conventions';
 import type { NewMemberOptions, RestoredMember } from '@quorate/snapshot';
 import { isStarted } from '@quorate/snapshot/cluster';
 
@@ -20,7 +20,7 @@ export function restoreSummary(restored: RestoredMember, { member, initialCluste
     );
   }
   if (member !== undefined)
-    lines.push(`The cluster has a new id, ${hexId(restored.clusterId)}, so no member can join it on its old files.`);
+    lines.push(`The cluster has a new id, ${hex16(restored.clusterId)}, so no member can join it on its old files.`);
   if (setAside.length > 0) lines.push(`The old files are in ${setAside.join(' and ')}.`);
   if (member !== undefined && setAside.length === 0)
     lines.push(`There were no old files in ${restored.dataDirectory}.`);
