@@ -61,14 +61,16 @@ export const ofBackups: readonly Fault[] = [
   },
   {
     condition: 'backup-rivals',
-    name: 'the only member starts again on an empty disk',
+    name: 'the only member starts again on an empty disk, and gets its backup target later',
     alerts: ['QuorateBackupRivals'],
     async run(world, signals) {
       const member = await backedUp(world, signals);
       await member.stop();
       await member.wipe();
-      member.restart();
+      // With its target in view, it would refuse to begin empty.
+      member.restart(member.kind, ['--backup-to=']);
       await writes([member], 'new');
+      await restart([member]);
       await signals.raised(/has another timeline that may hold the right data/);
       const [, timeline = ''] = /backup base --make-default (\S+?)[`"\\ ]/.exec(member.log.raw.join('\n')) ?? [];
       const { status, stderr } = await signals.ctl('backup', 'base', '--make-default', timeline);
