@@ -77,10 +77,7 @@ if (!isInstalling()) {
   ensureInstalled(publishedFolders);
   buildPublished();
   rmSync(folder, { recursive: true, force: true });
-  const all = publishedPackages();
-  // What the server loads only if it is installed is larger than everything else.
-  const { peerDependencies: optional } = all.find(({ manifest }) => manifest.name === '@quorate/server').manifest;
-  for (const published of all.filter(({ manifest }) => !(manifest.name in optional))) {
+  for (const published of publishedPackages()) {
     copyPublished(published);
     const { name, internal, publishConfig } = published.manifest;
     for (const entry of internal ? [] : Object.keys(publishConfig.exports ?? {})) {

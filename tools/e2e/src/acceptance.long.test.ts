@@ -1,5 +1,5 @@
 // The acceptance test of the single file and the images. `release.long.test.ts` runs it on the npm packages, and
-// `git-install.long.test.ts` on an installation from git.
+// `git-install.long.test.ts` on the installations from git and from the archive.
 
 import { execFile, execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';

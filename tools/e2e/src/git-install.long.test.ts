@@ -77,10 +77,7 @@ describe('installed from git with npm', () => {
     5 * minutes,
   );
 
-  describeAcceptance('its programs', () => ({
-    ...npmPrograms(project.path('node_modules/.bin'), project.node('oldest')),
-    lacksOptionalPackages: true,
-  }));
+  describeAcceptance('its programs', () => npmPrograms(project.path('node_modules/.bin'), project.node('oldest')));
 });
 
 // npx builds the clone with the same code of npm as the installation above.
@@ -124,22 +121,25 @@ it(
   installMsMax + minutes,
 );
 
-it(
-  'pnpm installs the archive that npm pack writes',
-  async () => {
-    const [clone, project] = [join(folder, 'clone'), join(folder, 'with-pnpm')];
+describe('the archive that npm pack writes, installed with pnpm', () => {
+  const [clone, project] = [join(folder, 'clone'), join(folder, 'with-pnpm')];
+  beforeAll(async () => {
     mkdirSync(project);
     await run('git', ['clone', '--quiet', repository, clone]);
     await run('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: clone, timeout: installMsMax });
     const { packageManager } = JSON.parse(readFileSync(inRepository('scripts/package.json'), 'utf8'));
     const archive = join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
     await run('npx', ['--yes', packageManager, 'add', archive], { cwd: project, timeout: installMsMax });
+  }, installMsMax + minutes);
+
+  it('has both libraries', async () => {
     const script = greet('quorate/server', 'quorate/client');
     const { stdout } = await run(process.execPath, ['--input-type=module', '--eval', script], { cwd: project });
     expect(stdout).toBe('hello\n');
-  },
-  installMsMax + minutes,
-);
+  });
+
+  describeAcceptance('its programs', () => npmPrograms(join(project, 'node_modules/.bin'), process.execPath));
+});
 
 function bytesIn(path: string): number {
   const stat = lstatSync(path);

@@ -4,6 +4,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { npmPrograms } from './acceptance/artifact.ts';
 import { describeAcceptance } from './acceptance/describe-acceptance.ts';
+import { Installation } from './acceptance/installation.ts';
 import { MemberProcess } from './process/member-process.ts';
 import { hasManyCases } from './programs/cases.ts';
 import { inRepository } from './programs/repository.ts';
@@ -103,6 +104,24 @@ it(
     };
     await Promise.all(Array.from({ length: atATime }, work));
     expect(failed).toEqual([]);
+  },
+  10 * minutes,
+);
+
+it(
+  'the server alone says at the start which optional package is missing',
+  async () => {
+    const { tarballs } = project;
+    using alone = new EmptyProject({
+      dependencies: { '@quorate/server': tarballs['@quorate/server'] },
+      overrides: tarballs,
+    });
+    await alone.npmInstall();
+    await using installed = await Installation.prepare(npmPrograms(alone.path('node_modules/.bin'), process.execPath));
+    await expect(installed.start('--enable-distributed-tracing')).rejects.toThrow('needs the package @quorate/tracing');
+    await expect(installed.start('--backup-to=s3://bucket?endpoint=http://127.0.0.1:1')).rejects.toThrow(
+      'need the package @quorate/backup-s3',
+    );
   },
   10 * minutes,
 );

@@ -2,8 +2,6 @@ import { dirname, join } from 'node:path';
 
 /** Something that we publish, ready to run. */
 export interface Artifact {
-  /** Set if it does not contain the packages for tracing and for backups to S3. */
-  readonly lacksOptionalPackages?: boolean;
   /**
    * The command that becomes one of its programs, in this machine's network. The program must see `folder` under the
    * same path.

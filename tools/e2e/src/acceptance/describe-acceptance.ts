@@ -98,7 +98,7 @@ export function describeAcceptance(title: string, artifact: () => Artifact): voi
       await using _cluster = await installed.launch('quorate', words, '1 member is ready');
     });
 
-    it('sends traces and backs up to S3, or says at the start which package is missing', async () => {
+    it('sends traces, backs up to S3, and restores from it', async () => {
       await using collector = await TraceCollector.start();
       using bucket = await MemoryBucket.start();
       const tracing = [
@@ -108,12 +108,6 @@ export function describeAcceptance(title: string, artifact: () => Artifact): voi
       ];
       await installed.member.stop('SIGKILL');
       installed.member.assertCleanLog();
-      if (installed.artifact.lacksOptionalPackages) {
-        await using other = await Installation.prepare(installed.artifact);
-        await expect(other.start(...tracing)).rejects.toThrow('needs the package @quorate/tracing');
-        await expect(other.start(`--backup-to=${bucket.url}`)).rejects.toThrow('need the package @quorate/backup-s3');
-        return;
-      }
       await installed.start(...tracing, `--backup-to=${bucket.url}`);
       await installed.ctl('put', 'traced', 'yes');
       await backUpAndRestore(installed, 'from-s3');
