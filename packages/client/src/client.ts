@@ -35,8 +35,8 @@ export class EtcdClient extends RemoteStore implements AsyncDisposable {
 
   /**
    * @param options how to reach the cluster, or a connection from `@quorate/client/raw`, which the client then owns
-   * @throws {EtcdError} `invalid-argument` if endpoints are missing or malformed, an option has the wrong type, or a
-   *   certificate is unusable
+   * @throws {EtcdError} `invalid-argument` if endpoints are missing or malformed, an option has the wrong type, a
+   *   certificate is unusable, or Node's `--permission` denies the connection
    */
   constructor(options: ClientOptions | Connection) {
     if (Number.parseInt(process.versions.node, 10) < 26) {

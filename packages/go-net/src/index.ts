@@ -37,3 +37,4 @@ export { awaitAddresses, respellUrls } from './discovery/names/respell-urls.ts';
 export { lookUpService } from './discovery/service-records.ts';
 export type { SrvLookup } from './discovery/srv-lookup.ts';
 export { validateSecureEndpoints } from './discovery/validate-secure-endpoints.ts';
+export { isDenied, missingNetworkFlags, needsFlags } from './node-permissions.ts';

@@ -31,5 +31,9 @@ export function toDiskError(cause: unknown, operation: string, path: string): Di
   const reason = cause instanceof Error ? cause.message : String(cause);
   const code = codes[system] ?? 'io';
   const way = system === 'ENOTDIR' ? 'a part of this path is a file: choose another directory' : ways[code];
+  if (system === 'ERR_ACCESS_DENIED' && operation === 'sync') {
+    const message = `cannot sync ${path}: Node's --permission disables that whatever it allows; start Node without it`;
+    return new DiskError(code, path, message, { cause });
+  }
   return new DiskError(code, path, `cannot ${operation} ${path}: ${reason}${way ? `; ${way}` : ''}`, { cause });
 }

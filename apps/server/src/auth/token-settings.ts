@@ -4,7 +4,6 @@ import { AuthError, type SignedTokens } from '@quorate/member';
 import type { Logger } from '@quorate/ports';
 import type { ReadFile } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
-import { bcryptPasswords, hashesMax } from './bcrypt-passwords.ts';
 
 /** etcd's text for every invalid `--auth-token`; the log has the details. */
 const invalidOptions = 'auth: invalid auth options';
@@ -68,6 +67,8 @@ async function tokensOf(
 
 /** Returns the authentication settings from the flags. Rejects with etcd's error if `--auth-token` is invalid. */
 export async function authOptions(config: ServerConfig, logger: Logger): Promise<AuthOptions> {
+  // After the check of Node's permissions: without `--allow-addons`, bcrypt claims that it is badly installed.
+  const { bcryptPasswords, hashesMax } = await import('./bcrypt-passwords.ts');
   return {
     tokens: await tokenSettings(config.authToken, config.authTokenTtlSeconds, logger),
     passwords: bcryptPasswords(config.bcryptCost, logger),

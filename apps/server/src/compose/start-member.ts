@@ -35,6 +35,7 @@ export interface MemberHost {
  * waiting for a quorum.
  */
 export async function serveMember(config: ServerConfig, log: RootLogger, host: MemberHost): Promise<RunningServer> {
+  startSteps.permissions.take(host.memoryDisk !== undefined);
   if (host.memoryDisk !== undefined) return serveOn(host.memoryDisk, config, log, host);
   const disk = new MemberDisk((error) => {
     log

@@ -47,6 +47,7 @@ export function readEnvironment(
   for (const name of flagNames) {
     const variable = environmentName(name);
     const text = environment[variable] ?? '';
+    if (text === '') continue;
     const value = isLiteral(name, text) ? text.replace(/\r?\n$/, '') : unquoted(text);
     if (value === '') continue;
     if (onCommandLine.has(name)) {

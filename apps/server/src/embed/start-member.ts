@@ -7,6 +7,7 @@ import { readConfig } from '../config/read-config.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 import { usageText } from '../config/usage.ts';
 import { createLog, openLog, type RootLogger } from '../logging/root-logger.ts';
+import { requirePermissions } from '../start-check/require-permissions.ts';
 import { versionText } from '../version.ts';
 import { freePorts } from './free-ports.ts';
 
@@ -65,6 +66,8 @@ export async function startMember(options: StartMemberOptions = {}): Promise<Emb
   }
   const problem = optionProblem('startMember', options, optionNames) ?? storageProblem(options);
   if (problem !== undefined) throw new ConfigError('invalid', problem);
+  // Already here, because the search for free ports would fail without a rejection.
+  requirePermissions(options.inMemory === true);
   const [clientPort, peerPort] = await freePorts([0, 0]);
   const firstUrlIn = (flag: string) => options.flags?.[flag]?.toString().split(',')[0] || undefined;
   const clientUrl = options.clientUrl ?? firstUrlIn('listen-client-urls') ?? `http://127.0.0.1:${clientPort}`;

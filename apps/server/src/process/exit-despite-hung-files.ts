@@ -6,6 +6,8 @@ import { startupFiles } from '@quorate/node-ports/blocking';
  * ends the threads, so this executes its own, which `main.ts` ends at once with the same status.
  */
 export function exitDespiteHungFiles(): void {
+  // Node's `--permission` may forbid this, and no member runs under it.
+  if (process.permission) return;
   process.on('exit', (status) => {
     const { execPath, execArgv, argv, env } = process;
     const isWaiting = process.getActiveResourcesInfo().some((name) => /^(FSReq|CloseReq|MessagePort)/.test(name));

@@ -13,6 +13,8 @@ type Flags = Record<string, string>;
 
 /** Flags with which each step fails. In DIR is a plain `file`, and another program has the port TAKEN. */
 const faults: Record<keyof typeof startSteps, Flags[]> = {
+  // It fails only in a process with other flags of Node.
+  permissions: [],
   log: [{ 'log-outputs': 'DIR/gone/log' }],
   tokens: [{ 'auth-token': 'jwt,sign-method=HS256,priv-key=DIR/gone' }],
   backups: [{ 'backup-to': 's3://bucket?endpont=x' }, { 'backup-to': 'DIR/backups', 'backup-key-file': 'DIR/gone' }],

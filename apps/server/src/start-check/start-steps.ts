@@ -23,6 +23,7 @@ import {
   requireTokenKeys,
 } from './check-settings.ts';
 import type { Rehearsal } from './rehearsal.ts';
+import { requirePermissions } from './require-permissions.ts';
 import type { StartProblem } from './start-check.ts';
 
 type Check = StartProblem['check'];
@@ -39,6 +40,10 @@ interface StartStep {
  * start check and `--check-config` rehearse all of them.
  */
 export const startSteps = {
+  permissions: {
+    take: requirePermissions,
+    rehearse: [['configuration', async ({ running }) => requirePermissions(running?.isInMemory ?? false)]],
+  },
   log: {
     take: 'before the member is loaded',
     rehearse: [['files', ({ files, config }) => requireLogs(files, config.log.outputs)]],

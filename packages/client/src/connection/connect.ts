@@ -1,10 +1,13 @@
 import { delayMsMax, type EndpointAddress, repeat, type Timer, urlsOfVoters } from '@quorate/client-core';
+import { missingNetworkFlags, needsFlags } from '@quorate/go-net';
 import { serverNameOf } from '@quorate/go-text';
 import { services } from '@quorate/protocol';
+import { invalidArgument } from '../errors/local-errors.ts';
 import { notice } from './call-events.ts';
 import { checkOptions } from './check-options.ts';
 import type { ClientOptions } from './client-options.ts';
 import { type ClientMachine, hostMachine } from './endpoint.ts';
+import { parseEndpoint } from './endpoint-address.ts';
 import { EndpointSet } from './endpoint-set.ts';
 import { nameOfAddress, TlsSource } from './tls-source.ts';
 import { Transport } from './transport.ts';
@@ -44,6 +47,8 @@ export function createConnection(options: ClientOptions): Connection {
 /** The same with another clock, randomness and network. */
 export function createConnectionOn(machine: ClientMachine, options: ClientOptions): Connection {
   const names = checkOptions(options);
+  const flags = missingNetworkFlags(names.map((name) => parseEndpoint(name, false).host));
+  if (flags.length > 0) throw invalidArgument(needsFlags('the client', flags));
   const tls = new TlsSource(options.tls ?? {}, () => endpoints.renew());
   const endpoints = new EndpointSet(
     names,

@@ -63,6 +63,8 @@ function whyNotRunnable(name: string, path = '/usr/bin:/bin'): string | undefine
     accessSync(losslessBytes(name), constants.X_OK);
     return statSync(losslessBytes(name)).isFile() ? undefined : `fork/exec ${name}: permission denied`;
   } catch (error) {
+    // Node's `--permission` hides the file, and may let it run all the same.
+    if ((error as NodeJS.ErrnoException).code === 'ERR_ACCESS_DENIED') return undefined;
     return `fork/exec ${name}: ${systemReason(error)}`;
   }
 }

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
+import { missingNetworkFlags, needsFlags } from '../../node-permissions.ts';
 import { addressesInDns, namesInDns } from './ask-dns.ts';
 import { systemLookups, whomToAsk } from './ask-system.ts';
 import { sharedLookups } from './shared-lookups.ts';
@@ -45,6 +46,8 @@ async function findAddresses(host: string): Promise<readonly string[]> {
   const name = plainName(host);
   const listed = systemHosts().addresses.get(name) ?? [];
   if (name === 'localhost') return listed.length > 0 ? listed : loopback;
+  const flags = missingNetworkFlags([name]);
+  if (flags.length > 0) throw new Error(needsFlags(`the lookup of ${host}`, flags));
   const sources = systemSources();
   const isDnsFirst = sources.includes('dns') && sources.indexOf('dns') < sources.indexOf('files');
   if (listed.length > 0) return isDnsFirst ? inDns(host).catch(() => listed) : listed;
