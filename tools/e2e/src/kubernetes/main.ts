@@ -14,6 +14,7 @@ import { hasManyCases } from '../programs/cases.ts';
 import { ControlPlane } from './control-plane.ts';
 import { ObjectWriter } from './object-writer.ts';
 import { StandInNodes } from './stand-in-nodes.ts';
+import { expectStreamedLists } from './streamed-lists.ts';
 
 const nodeCount = 5;
 const podCount = 300;
@@ -24,7 +25,8 @@ const strategy = { rollingUpdate: { maxSurge: '50%', maxUnavailable: '50%' } };
 
 using authority = new Authority();
 await using cluster = await Cluster.start([secured(authority), secured(authority), secured(authority)]);
-using view = new ClusterView(clientCertificates(authority.issue('client')));
+const tls = clientCertificates(authority.issue('client'));
+using view = new ClusterView(tls);
 const plane = await ControlPlane.start({ programs, work }, authority, cluster.endpoints);
 let nodes: StandInNodes | undefined;
 let writer: ObjectWriter | undefined;
@@ -87,6 +89,7 @@ try {
   await plane.ready();
   await rollOut();
   say('the API server was killed and is back, and all pods were replaced');
+  say(await expectStreamedLists(plane, cluster.endpoints, tls));
 
   await writer.stop();
   await writer.expectNothingLost();
