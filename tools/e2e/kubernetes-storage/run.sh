@@ -33,6 +33,8 @@ server=pkg/storage/etcd3/testserver
 sed -i.orig 's/^func RunEtcd(/func runEmbeddedEtcd(/' "$server/test_server.go"
 cp "$here/run_quorate.go" "$server/"
 go mod edit -require=quorate.dev/launch@v0.0.0 -replace="quorate.dev/launch=$here/../launch"
+# Go refuses a module that names an older language version than one that it requires.
+go mod edit -go="$(sed -n 's/^go //p' "$here/../launch/go.mod")"
 
 export QUORATE_PROGRAM QUORATE_STARTS=$work/starts GOWORK=off
 touch "$QUORATE_STARTS"
