@@ -466,7 +466,7 @@ spec:
             spec:
               type: object
               x-kubernetes-preserve-unknown-fields: true
-              properties: { size: { type: integer, minimum: 0, maximum: 10.5, default: 1, enum: [1, 2] } }
+              properties: { size: { type: number, minimum: 0, maximum: 10.5, default: 1, enum: [1, 2] } }
 ---
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService
