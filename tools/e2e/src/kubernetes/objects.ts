@@ -124,6 +124,8 @@ try {
   for await (const { key: storedKey, value } of client.kv.scan(prefix('/registry/'))) {
     const metadata = isKubernetesObject(value) ? metadataOf(value) : undefined;
     if (metadata === undefined || unserved.has(metadata.kind)) continue;
+    // API servers note their own addresses as Endpoints without a name, which they do not serve.
+    if (metadata.name === '') continue;
     const type = `${metadata.apiVersion} ${metadata.kind}`;
     // Those of the file say more than those that the API server created by itself.
     if (!oneOfEach.has(type) || created.has(`${metadata.kind} ${metadata.name}`)) {
