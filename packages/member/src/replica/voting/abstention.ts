@@ -19,7 +19,13 @@ const patienceElections = 3;
 /** A leader without a quorum steps down within two election timeouts. */
 const probationElections = 2.5;
 
-const fromLeader: readonly MessageType[] = [MessageType.MsgHeartbeat, MessageType.MsgApp, MessageType.MsgSnap];
+/** The response to a read is among them, because the request may have been all that confirmed the leader. */
+const fromLeader: readonly MessageType[] = [
+  MessageType.MsgHeartbeat,
+  MessageType.MsgApp,
+  MessageType.MsgSnap,
+  MessageType.MsgReadIndexResp,
+];
 
 export interface AbstentionOptions extends Pick<MemberOptions, 'clock' | 'logger' | 'electionMs'> {
   readonly membersOf: MemberOptions['membersOf'];

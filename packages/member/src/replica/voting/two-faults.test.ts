@@ -163,6 +163,22 @@ it('an older copy gives no quorum to a leader that stood still while it was depo
   expect(sent).toEqual([]);
 });
 
+it('a member that falls into doubt does not confirm a deposed leader with its own read', async () => {
+  const cluster = await RepairingCluster.started(3);
+  const [victim, other] = cluster.followers as [TestMember, TestMember];
+  // For all that the victim knows, the other member has moved on to a later term.
+  cluster.network.isolate(other.id);
+  void victim.member.parts.guard.seenFurtherOn();
+  await cluster.clock.advance(10);
+  let isConfirmed = false;
+  victim.member.parts.reads.barrier().then(
+    () => (isConfirmed = true),
+    () => {},
+  );
+  await cluster.clock.advance(500);
+  expect([victim.member.databaseNotes.notes.doubt, isConfirmed]).toEqual(['copied', false]);
+});
+
 it('a member in doubt follows a leader that has a quorum without it, and does not depose it', async () => {
   const cluster = await RepairingCluster.started(3, { preVote: false });
   const victim = await stoppedFollower(cluster);
