@@ -66,6 +66,8 @@ export const limits = {
   chunks: memory(128, 4, 'chunks of streamed ranges and events that are being sent; further ones wait'),
   watchers: memory(2048, 20, 'watchers, or half of what clients may hold if that is less; further ones are refused'),
   waitingEvents: memory(256, 8, 'prepared events that wait for their clients; the oldest are read again later'),
+  busyStream: memory(2, 0.25, 'events that a busy stream may queue, before its watchers fall back to the history'),
+  busyStreams: places(16, 'such streams at a time; the others pause at 64 KiB'),
   writes: memory(128, 5, 'writes that have not been applied'),
   keysRead: places(500_000, 'keys that one transaction, or all pending writes together, may read: half a second'),
 

@@ -26,6 +26,7 @@ export class Sharing {
   readonly turnsOfPeers: Turns;
   readonly snapshots: Gate = new Gate({ sizeMax: limits.snapshots.max });
   readonly forwarded: Gate = new Gate({ sizeMax: limits.forwarded.max });
+  readonly busyStreams: Gate = new Gate({ sizeMax: limits.busyStreams.max });
   /** Everything that clients make the member hold; includes the budgets below. */
   readonly clients: Budget;
   readonly requests: Budget;

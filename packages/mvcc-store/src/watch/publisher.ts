@@ -242,7 +242,7 @@ export class Publisher {
       const overflow = this.#gathering.overflowAt(event, reader);
       // Look up the previous value now, because a compaction may remove it before the event is delivered. An overflow
       // holds its revision.
-      if (set.wantsPrevious && overflow?.previousBytes === undefined) {
+      if (set.readsPrevious(overflow)) {
         const error = damage?.error ?? lookUpPrevious(event, keyAt, before);
         if (error !== undefined) damage = { error, watchers: [...(damage?.watchers ?? []), ...withPrevious(set)] };
       }

@@ -14,6 +14,12 @@ import type { Watcher } from './watcher.ts';
 const firstChunkBytes = knob('firstEventChunkBytes', 64 * 1024, 30);
 const chunkBytesMax = knob('eventChunkBytes', 512 * 1024, 100);
 
+/**
+ * The same for events that are in memory already. A busy client gets one chunk in a turn, which must hold more than is
+ * written in a turn, or a watcher that has fallen behind stays there.
+ */
+const preparedChunkBytesMax = knob('preparedEventChunkBytes', 4 * 1024 * 1024, 100);
+
 /** What the deliveries of a stream need. */
 export interface DeliveryContext {
   readonly store: Store;
@@ -63,7 +69,8 @@ export class StreamedDelivery implements StreamedEvents, Keeper {
   async read(wholeEvents = false, heldBytes?: number): Promise<readonly Uint8Array[] | undefined> {
     this.#reclaim(heldBytes);
     if (this.#unreadBytes === 0) return void this.close();
-    const bytesMax = Math.min(chunkBytesMax.max, Math.max(firstChunkBytes.max, this.byteLength - this.#unreadBytes));
+    const { max } = this.#parts.length > 0 ? preparedChunkBytesMax : chunkBytesMax;
+    const bytesMax = Math.min(max, Math.max(firstChunkBytes.max, this.byteLength - this.#unreadBytes));
     const excessBytes = this.#parts.length === 0 ? (this.#tail?.largestBytes ?? 0) : 0;
     return await this.#chunks.read(this.#readChunk(bytesMax, wholeEvents), bytesMax + excessBytes);
   }

@@ -157,6 +157,12 @@ export class WatcherSet {
     return this.#variants.some(({ options }) => (options & prevKv) !== 0);
   }
 
+  /** Whether `append` reads the previous value, and does not only measure it. */
+  readsPrevious(overflow: Overflow | undefined): boolean {
+    const wanted = overflow?.previousBytes === undefined ? prevKv : prevKv | withoutChunks;
+    return this.#variants.some(({ options }) => (options & wanted) === wanted);
+  }
+
   /** Adds an event for the watchers that the set has by then. Returns the bytes it takes. */
   append(event: WatchEvent, keyAt: KeyAt, overflow?: Overflow): number {
     if (this.revisions.at(-1) !== event.revision) this.revisions.push(event.revision);

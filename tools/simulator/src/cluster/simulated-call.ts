@@ -71,7 +71,6 @@ function createServices(life: Life) {
 export class SimulatedCall implements StreamCall {
   readonly method: Call['method'];
   readonly peer: Call['peer'];
-  readonly queuedBytes = 0;
   ended = false;
   cancelled = false;
   /** What the model has made of the entry with its request. */
@@ -193,6 +192,11 @@ export class SimulatedCall implements StreamCall {
       });
     });
     return false;
+  }
+
+  /** A pause stands for a full queue. */
+  get queuedBytes(): number {
+    return this.#paused ? Number.POSITIVE_INFINITY : 0;
   }
 
   async drained(): Promise<void> {

@@ -36,6 +36,11 @@ export class WatchOutput {
     this.fragmentBytes = fragmentBytes;
   }
 
+  /** Bytes that wait for the client. Unlimited while something waits to be written. */
+  get queuedBytes(): number {
+    return this.#last === undefined ? this.#call.queuedBytes : Number.POSITIVE_INFINITY;
+  }
+
   /** Closes the events once they are written or discarded, or the call has ended. */
   adopt(events: StreamedEvents): void {
     this.#open ??= new Set();

@@ -1,5 +1,6 @@
 import { EventType, FilterType, services, type WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
 import { unpackEvents } from '@quorate/protocol/conventions';
+import { limits, Sharing } from '@quorate/scheduler';
 import { expect, it } from 'vitest';
 import { StatusCode } from '../../status/status-code.ts';
 import { LocalClient, type LocalStream } from '../../testdata/local-client.ts';
@@ -251,11 +252,26 @@ it('watchers with the same events share their encoding', async () => {
 it('a slow client pauses the store’s events, and misses nothing', async () => {
   const { client, stream } = await watching();
   const value = 'x'.repeat(100_000);
-  for (let i = 0; i < 20; i++) await put(client, 'a', value);
+  for (let i = 0; i < 50; i++) await put(client, 'a', value);
   await new Promise(setImmediate);
-  expect(stream.call.queuedBytes).toBeLessThan(500_000);
-  for (let i = 0; i < 20; i++) {
+  expect(stream.call.queuedBytes).toBeLessThan(limits.busyStream.max + 500_000);
+  for (let i = 0; i < 50; i++) {
     expect(await stream.next()).toMatchObject({ header: { revision: i + 2 }, events: [{ kv: { version: i + 1 } }] });
+  }
+});
+
+it('a few streams at a time may queue the events of a busy turn, and get their places back', async () => {
+  const client = new LocalClient({ sharing: new Sharing({ clock: { monotonicMs: () => 0, nextTurn: setImmediate } }) });
+  const streams = Array.from({ length: limits.busyStreams.max + 2 }, () => client.open(Watch));
+  for (const stream of streams) create(stream, {});
+  for (const stream of streams) await stream.next();
+  for (let round = 0; round < 2; round++) {
+    for (let i = 0; i < 30; i++) await put(client, 'a', 'x'.repeat(100_000));
+    await turns();
+    const megabytes = streams.map(({ call }) => Math.round(call.queuedBytes / 2 ** 20));
+    expect(megabytes.toSorted()).toEqual([0, 0, ...Array(limits.busyStreams.max).fill(2)]);
+    for (const stream of streams) for (let i = 0; i < 30; i++) await stream.next();
+    await turns();
   }
 });
 

@@ -1,7 +1,7 @@
 import { type Http2Timer, systemClock } from '@quorate/http2';
 import { emptyBytes, FilterType, isOpenEnd, type WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
 import type { PackedEvents, StreamedEvents, WatchSink, WatchSource } from '@quorate/protocol/conventions';
-import type { Holding, Slices } from '@quorate/scheduler';
+import { type Holding, limits, type Place, type Slices } from '@quorate/scheduler';
 import { accountOf } from '../../rpc/account-of.ts';
 import type { StreamCall } from '../../rpc/call.ts';
 import type { StreamReceiver } from '../../rpc/method.ts';
@@ -78,6 +78,9 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   #progressCheck: Promise<void> | undefined;
   #nextId = 0n;
   #paused = false;
+  /** Its place among the busy streams, while it is paused, and the bytes that it may queue once it has that. */
+  #busy: Place | undefined;
+  #busyBytesMax = 0;
   /** Answers written since the stream was paused. */
   #unreadResponses = 0;
   /** Events that a failpoint holds back. */
@@ -194,8 +197,21 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     const seconds = (performance.now() - startedMs) / 1000;
     this.#measures.events.observe(seconds);
     this.#measures.perEvent.observe(seconds / events.count);
-    if (!writable) this.#pause();
-    return writable;
+    if (writable) return true;
+    this.#pause();
+    return this.#mayQueueMore();
+  }
+
+  /**
+   * Under load, the events of one turn are more than a call queues willingly. If each such batch paused the store, a
+   * prompt client would get most of its events from the history, at twice the cost and seconds late.
+   */
+  #mayQueueMore(): boolean {
+    const { sharing } = this.#options;
+    this.#busy ??= sharing?.busyStreams.request(accountOf(this.#call), 1, () => {
+      this.#busyBytesMax = sharing.bytesMax(limits.busyStream);
+    });
+    return this.#output.queuedBytes < this.#busyBytesMax;
   }
 
   progressed(revision: number, watchId?: bigint): void {
@@ -416,6 +432,9 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     this.#paused = true;
     void this.#output.drained().then(() => {
       this.#paused = false;
+      this.#busy?.leave();
+      this.#busy = undefined;
+      this.#busyBytesMax = 0;
       this.#unreadResponses = 0;
       this.#resume();
     });
