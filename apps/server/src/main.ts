@@ -27,7 +27,7 @@ const { ignoreSignalsLikeGo } = await import('@quorate/node-ports/process');
 ignoreSignalsLikeGo();
 (await import('@quorate/go-net')).replaceNodeLookups();
 (await import('./process/return-memory.ts')).limitArenas();
-const { tuneCollector, upkeepWatch } = await import('./process/tune-collector.ts');
+const { tuneCollector } = await import('./process/tune-collector.ts');
 const [subCommand, ...words] = process.argv.slice(2);
 if (subCommand === 'gateway') {
   const { runSubCommand } = await import('./sub-command/run-sub-command.ts');
@@ -46,27 +46,18 @@ if (subCommand === 'gateway') {
   const { runProgram } = await import('./process/run-program.ts');
   (await import('./process/exit-despite-hung-files.ts')).exitDespiteHungFiles();
   const start: StartServer = async (config, log, configFile) => {
-    const { processMemoryBytes, requireRoomToRun } = await import('./process/process-memory.ts');
+    const { requireRoomToRun } = await import('./process/process-memory.ts');
     await requireRoomToRun();
     const { serveMember } = await import('./compose/start-member.ts');
     const { endProcess } = await import('./process/end-process.ts');
     const { openFailpoints } = await import('./process/open-failpoints.ts');
     const failpoints = await openFailpoints(process.env, log);
-    let hasUpkeep = () => false;
-    let sharing: { readonly processBytes: number } | undefined;
     const server = await serveMember(config, log, {
       failpoints,
       configFile,
-      onOpened: (services) => {
-        hasUpkeep = upkeepWatch(services);
-        ({ sharing } = services.member.state.store);
-      },
       onEnd: (end) => endProcess(end, log),
     });
-    tuneCollector(
-      () => sharing?.processBytes ?? processMemoryBytes(),
-      () => hasUpkeep(),
-    );
+    tuneCollector();
     return server;
   };
   await runProgram(start, async (plan) => (await import('./start-check/check-config.ts')).checkConfig(plan));

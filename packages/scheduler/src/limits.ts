@@ -48,7 +48,6 @@ export const limits = {
   backups: memory(64, 4, 'the newest changes, until they are backed up; older ones are read from the database'),
   history: memory(64, 3, 'past events that are read at a time for watchers that have to catch up'),
   keptEvents: memory(128, 5, 'events that are prepared at a time; the rest of a revision is read as clients take it'),
-  garbage: memory(256, 4, 'garbage between two collections, or as much as the heap holds, if that is more'),
 
   data: memory(Infinity, 85, 'keys, caches and the program, before the member refuses writes that add to them'),
   dataToResume: memory(Infinity, 80, 'keys, caches and the program, when the member takes such writes again'),

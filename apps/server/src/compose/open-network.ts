@@ -1,6 +1,6 @@
 import { adviceOf } from '@quorate/diagnosis/conditions';
 import { lookUpHost } from '@quorate/go-net';
-import type { Network, Services } from '@quorate/member';
+import type { Network } from '@quorate/member';
 import { announcedEntryKinds, type Member, type MemberState } from '@quorate/member';
 import { type Clock, type Disk, type Failpoints, pause, silentLogger } from '@quorate/ports';
 import { clusterVersionMin, etcdVersion, hexId } from '@quorate/protocol/conventions';
@@ -48,7 +48,6 @@ interface Surroundings {
   readonly sharing: Sharing;
   readonly log: RootLogger;
   readonly failpoints?: Failpoints | undefined;
-  readonly onOpened?: (services: Services) => void;
   /** The memory that the member may use now, in bytes. */
   readonly readMemory: () => number;
   readonly isEmbedded?: boolean;
@@ -140,7 +139,6 @@ export async function openNetwork(config: ServerConfig, surroundings: Surroundin
     wrapLog: (wal, measures) => tracing?.log(measures)(wal) ?? wal,
     async listen(services) {
       ({ state } = services.member);
-      surroundings.onOpened?.(services);
       memory.checkKeys(state.store.keyCount);
       reportMember(config, services.member, transport, log);
       const running = { config, configFile: surroundings.configFile, isInMemory: memoryDisk !== undefined };

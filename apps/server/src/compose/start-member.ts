@@ -1,5 +1,5 @@
 import type { MemberEnd } from '@quorate/member';
-import { type Machine, runMember, type Services } from '@quorate/member';
+import { type Machine, runMember } from '@quorate/member';
 import { NodeClock, NodeRandom } from '@quorate/node-ports';
 import { freeBytesIn, MemberDisk } from '@quorate/node-ports/process';
 import type { Disk, Failpoints } from '@quorate/ports';
@@ -17,8 +17,6 @@ import { openNetwork } from './open-network.ts';
 export interface MemberHost {
   /** Called when the member has stopped because it cannot continue or was removed. */
   readonly onEnd: (end: MemberEnd) => void;
-  /** Called when the member has opened its files, and again after each repair. */
-  readonly onOpened?: (services: Services) => void;
   /** Whether the process has other work, whose memory is not the member's. */
   readonly isEmbedded?: boolean;
   /** Keeps the files in memory, and not on the machine's disk. */

@@ -146,11 +146,6 @@ export class MemberBackups {
     return this.#verifier.status;
   }
 
-  /** Whether this member is taking a base backup or verifying one. */
-  get isBusy(): boolean {
-    return this.#writer.isCopying || this.#verifier.isChecking;
-  }
-
   /** Age of the oldest change that cannot be restored, in seconds; 0 if there is none. */
   get missingSeconds(): number {
     return Math.round(this.status.missingMs) / 1000;

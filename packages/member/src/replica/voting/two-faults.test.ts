@@ -10,6 +10,7 @@ import {
   stoppedFollower,
 } from '../../testdata/repairing-cluster.ts';
 import { memberOf, type TestMember } from '../../testdata/test-cluster.ts';
+import type { ReplicaParts } from '../replica-parts.ts';
 
 type Files = ReadonlyMap<string, Uint8Array>;
 
@@ -168,10 +169,11 @@ it('a member that falls into doubt does not confirm a deposed leader with its ow
   const [victim, other] = cluster.followers as [TestMember, TestMember];
   // For all that the victim knows, the other member has moved on to a later term.
   cluster.network.isolate(other.id);
-  void victim.member.parts.guard.seenFurtherOn();
+  const { parts } = victim.member as unknown as { parts: ReplicaParts };
+  parts.guard.seenFurtherOn();
   await cluster.clock.advance(10);
   let isConfirmed = false;
-  victim.member.parts.reads.barrier().then(
+  parts.reads.barrier().then(
     () => (isConfirmed = true),
     () => {},
   );
