@@ -26,7 +26,7 @@ export const layers = {
   backup: [...basics, 'kubernetes-objects', 'diagnosis', ...storage],
   'backup-s3': ['go-net', 'backup'],
   member: [...basics, 'diagnosis', 'raft', 'wal', ...storage, 'backup'],
-  http2: [],
+  http2: ['ports'],
   'grpc-server': [...basics, 'go-net', 'http2'],
   tracing: [],
   'client-core': ['ports', 'go-text', 'protocol'],

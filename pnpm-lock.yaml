@@ -512,10 +512,11 @@ importers:
         version: 5.0.1
 
   packages/http2:
-    devDependencies:
+    dependencies:
       '@quorate/ports':
         specifier: workspace:*
         version: link:../ports
+    devDependencies:
       fast-check:
         specifier: 5.0.1
         version: 5.0.1

@@ -39,8 +39,8 @@ it.each([12_000, 100_000])('updates of %i bytes arrive intact, and free their me
     const seen = new Map<string, number>();
     let count = 0;
     for await (const event of watcher) {
-        assert(event.type === 'put');
-        const { key, kv, prevKv } = event;
+      assert(event.type === 'put');
+      const { key, kv, prevKv } = event;
       const name = Buffer.from(key).toString();
       const last = seen.get(name);
       const number = last === undefined ? Number(name.slice('pods/'.length)) : last + keys;
