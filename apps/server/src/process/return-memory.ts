@@ -4,8 +4,8 @@ import { loadFfi } from '@quorate/node-ports/process';
 import { readMappedBytesMax } from './proc-file.ts';
 
 /**
- * Memory is returned once this many bytes have been unused at each of this many looks. Under load, garbage soon fills it
- * again, and a little is not worth the page faults that follow.
+ * Memory is returned once this many bytes have been unused at each of this many looks. Under load, garbage soon fills
+ * it again, and a little is not worth the page faults that follow.
  */
 const thresholds = [
   { bytes: 32 * 1024 ** 2, looks: 3 },

@@ -4,8 +4,8 @@ import { allocateOwned, free, knob, type OwnedBytes } from '@quorate/ports';
 const recordBlockBytes = knob('recordBlockBytes', 128 * 1024, 64);
 
 /**
- * The most that waits for a commit, in bytes: twice a usual one. A deletion of a million keys has no commit for long, and
- * most of its records are in pages by then.
+ * The most that waits for a commit, in bytes: twice a usual one. A deletion of a million keys has no commit for long,
+ * and most of its records are in pages by then.
  */
 const releasedBytesMax = 8 * 1024 * 1024;
 

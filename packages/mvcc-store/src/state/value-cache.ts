@@ -92,7 +92,10 @@ export class ValueCache {
     return this.#allocatedAt;
   }
 
-  /** The `length` bytes allocated at an address; undefined if they have been evicted. If `isTransient`, they are valid until the next commit. */
+  /**
+   * The `length` bytes allocated at an address; undefined if they have been evicted. If `isTransient`, they are valid
+   * until the next commit.
+   */
   at(allocatedAt: number, length: number, isTransient = false): Uint8Array | undefined {
     const chunk = this.#chunks.get(Math.floor(allocatedAt / chunkBytes));
     if (chunk === undefined) return undefined;

@@ -51,8 +51,8 @@ export interface StreamedEvents {
   readonly count: number;
   /**
    * The next chunk, in consecutive parts; undefined after the last one. Call it when the client has taken the previous
-   * chunk. With `wholeEvents`, no event extends over two parts. A caller that refers only to the last `heldBytes` of the
-   * earlier chunks may say so, and the rest is freed. If it rejects, the stream cannot go on.
+   * chunk. With `wholeEvents`, no event extends over two parts. A caller that refers only to the last `heldBytes` of
+   * the earlier chunks may say so, and the rest is freed. If it rejects, the stream cannot go on.
    */
   read(wholeEvents?: boolean, heldBytes?: number): Promise<readonly Uint8Array[] | undefined>;
   /** Releases what the rest holds. Must be called in any case. */

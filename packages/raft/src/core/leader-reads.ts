@@ -86,8 +86,8 @@ export class LeaderReads {
 
   /**
    * Whether a request needs no heartbeats. Its sender was in this term after the read had begun, and this leader still
-   * is. If the two are a quorum, then every election in a later term needs the vote of one of them, so none had been won
-   * when the read began. All that was committed by then is therefore within this leader's commit index. It does not
+   * is. If the two are a quorum, then every election in a later term needs the vote of one of them, so none had been
+   * won when the read began. All that was committed by then is therefore within this leader's commit index. It does not
    * matter how late the request arrives, or who has forwarded it: only its sender sets the term.
    */
   #isConfirmedBySender({ from, logTerm }: RaftMessage): boolean {

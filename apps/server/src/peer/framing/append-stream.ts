@@ -99,7 +99,9 @@ type Awaited =
 
 const kindAwaited: Awaited = { part: 'kind' };
 
-/** Decodes the appends of one connection from chunks of any size, which it only borrows. Link heartbeats are skipped. */
+/**
+ * Decodes the appends of one connection from chunks of any size, which it only borrows. Link heartbeats are skipped.
+ */
 export class AppendStreamDecoder {
   readonly #localId: bigint;
   readonly #remoteId: bigint;

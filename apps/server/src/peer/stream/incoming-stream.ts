@@ -53,8 +53,8 @@ export interface IncomingStreamOptions {
 }
 
 /**
- * Lends the chunks of a response's body. One that ends with its connection, as ours do, is read straight from the socket:
- * the HTTP parser would only copy it into a second stream. etcd sends chunks, which need the parser.
+ * Lends the chunks of a response's body. One that ends with its connection, as ours do, is read straight from the
+ * socket: the HTTP parser would only copy it into a second stream. etcd sends chunks, which need the parser.
  */
 function readBody(response: IncomingMessage, onData: (chunk: Uint8Array) => void): void {
   const { headers, socket } = response;

@@ -25,6 +25,7 @@ import { ApplyQueue } from './apply-queue.ts';
 import { Hedge } from './hedge.ts';
 import { LogInvariants } from './log-invariants.ts';
 import { type LogWithFailpoints, logWithFailpoints, type RaftLogWriter } from './raft-log-writer.ts';
+import { RaftSender } from './raft-sender.ts';
 import { ReceivedEntries, requireUnfreed } from './received-entries.ts';
 
 /** Receives the work that the loop gets from raft. */
@@ -84,8 +85,7 @@ export class RaftLoop {
   readonly #appending: AppendQueue;
   readonly #hedge: Hedge;
   readonly #received = new ReceivedEntries();
-  /** Calls of `send` that a failpoint delays. */
-  #heldSends = 0;
+  readonly #sender: RaftSender;
   #hardState: HardState;
   /** The commit index of the last append that has finished. */
   #loggedCommit: number;
@@ -108,9 +108,8 @@ export class RaftLoop {
     this.#hardState = options.node.basicStatus().hardState;
     this.#loggedCommit = this.#hardState.commit;
     this.#storage = options.storage;
-    const { failpoints } = options;
+    const { failpoints, storage } = options;
     this.#failpoints = failpoints;
-    const { storage } = options;
     this.#invariants = new LogInvariants(options.log, storage.initialState().hardState, storage.lastIndex());
     this.#log = failpoints ? logWithFailpoints(this.#invariants, failpoints) : this.#invariants;
     this.#clock = options.clock;
@@ -128,6 +127,13 @@ export class RaftLoop {
       hardState: this.#hardState,
       appended: (append) => this.#appended(append),
       fail: (error) => this.#fail(error),
+    });
+    this.#sender = new RaftSender({
+      failpoints,
+      log: this.#log,
+      node: options.node,
+      isStopped: () => this.#stopped,
+      send: (messages) => this.#delegate.send(messages),
     });
     this.#hedge = new Hedge(options.node, options.clock, () => this.turn());
   }
@@ -236,10 +242,9 @@ export class RaftLoop {
       this.#delegate.gather(this.#node);
       while (!this.#stopped && this.#node.hasReady()) this.#handle(this.#node.ready());
       this.#hedge.watch();
-      // Raft has no message left that could refer to them.
-      if (!this.#stopped && this.#heldSends === 0) {
-        this.#received.freeThrough(Math.min(this.#node.stableIndex, this.#storage.packedIndex));
-      }
+      // Only now has raft no message left that could refer to them.
+      if (this.#stopped || this.#sender.isHolding) return;
+      this.#received.freeThrough(Math.min(this.#node.stableIndex, this.#storage.packedIndex));
     } catch (error) {
       this.#fail(error);
     } finally {
@@ -283,10 +288,10 @@ export class RaftLoop {
     for (const message of ready.messages) this.#route(message, outgoing, local);
     this.#invariants.checkPromises(outgoing);
     // A leader reaches all failpoints even if it has nobody to send to or nothing to append, as in etcd.
-    const reachesAll = this.#failpoints !== undefined && this.#isLeader();
+    const reachesAll = this.#failpoints !== undefined && this.#sender.isLeader;
     // Sent first, so that the other members write the entries at the same time as this one. Applying a removal stops
     // all messages to the removed member, so the one that tells it of the removal must be sent before.
-    if (outgoing.length > 0 || reachesAll) this.#send(outgoing);
+    if (outgoing.length > 0 || reachesAll) this.#sender.send(outgoing);
     if (reachesAll && !local.some(({ to }) => to === localAppendThread)) {
       this.#log.passFailpoints?.().catch((error) => this.#fail(error));
     }
@@ -395,34 +400,7 @@ export class RaftLoop {
       if (response.to === id) this.#step(response);
       else outgoing.push(response);
     }
-    if (outgoing.length > 0) this.#send(outgoing);
-  }
-
-  #isLeader(): boolean {
-    const { id, leaderId } = this.#node.basicStatus();
-    return id === leaderId;
-  }
-
-  #send(messages: readonly RaftMessage[]): void {
-    const isLeader = this.#failpoints !== undefined && this.#isLeader();
-    const hit = this.#failpoints?.hit(isLeader ? 'raftBeforeLeaderSend' : 'raftBeforeFollowerSend');
-    // As in etcd, a leader sends nothing while it waits there, so the others elect another one.
-    const held = isLeader && this.#log.held ? Promise.all([this.#log.held, hit]) : hit;
-    if (messages.length === 0) held?.catch(() => {});
-    else if (held === undefined) this.#sendNow(messages);
-    else {
-      this.#heldSends++;
-      // A failing failpoint drops the messages, like the network.
-      void held
-        .then(() => this.#stopped || this.#sendNow(messages))
-        .catch(() => {})
-        .finally(() => this.#heldSends--);
-    }
-  }
-
-  #sendNow(messages: readonly RaftMessage[]): void {
-    for (const { entries } of messages) requireUnfreed(entries);
-    this.#delegate.send(messages);
+    if (outgoing.length > 0) this.#sender.send(outgoing);
   }
 
   async #installThenAppend(message: RaftMessage, snapshot: RaftSnapshot): Promise<void> {
