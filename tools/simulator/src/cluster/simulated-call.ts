@@ -9,6 +9,7 @@ import {
 } from '@quorate/grpc-server';
 import type { EncodedMessage, StreamedMessage } from '@quorate/grpc-server/client';
 import { GRPC_OVERHEAD_BYTES } from '@quorate/grpc-server/etcd';
+import { isFreed } from '@quorate/ports';
 import type { SeededRandom } from '@quorate/ports/simulated';
 import type { MethodDescriptor } from '@quorate/protocol';
 import { Account } from '@quorate/scheduler';
@@ -159,6 +160,8 @@ export class SimulatedCall implements StreamCall {
     let held: readonly Uint8Array[] = [];
     for (;;) {
       const parts = await message.read(held.reduce((sum, { length }) => sum + length, 0));
+      // Not thrown: that would only end the call, which its client takes for a lost connection.
+      if (held.some(isFreed)) void Promise.reject(new Error('a chunk was freed while its call held it'));
       chunks.push(Buffer.concat(held));
       if (!parts) break;
       held = parts;

@@ -1,9 +1,11 @@
 import { type Edit, fewClients, type Mutant } from './mutant.ts';
 
 /** Freed memory throws or breaks an invariant where it is used, which stops the member or ends the call. */
+const promises = ['a member goes on', 'no stray rejection', 'no exception'];
+
 function mutant(name: string, bug: string, edit: Edit): Mutant {
   const settings = { ...fewClients, busy: 1, keyClients: 3, watchers: 4, txnClients: 2, readers: 2, knobPercent: 100 };
-  return { name, bug, known: 'our own review', edits: [edit], scenario: { settings, promises: ['no exception'] } };
+  return { name, bug, known: 'our own review', edits: [edit], scenario: { settings, promises } };
 }
 
 /** Bytes that are freed while somebody still needs them. */
