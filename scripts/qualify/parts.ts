@@ -119,6 +119,7 @@ const beyondCi = [
   ...named('documents', 'backup-story', 'console-backups', 'writers', 'terminal', 'log-lines', 'profiles'),
   ...named('compare-plain', 'compare-etcdutl', 'compare-flag-positions', 'chain/real-etcd', 'mixed', 'member-names'),
   ...named('applications', 'backup-days', 'proxy-workload', 'torture', 'network-faults', 'proxies', 'unix-sockets'),
+  ...named('permissions', 'freed-memory'),
 ];
 
 /**
