@@ -82,8 +82,9 @@ function leakFindings(view: ClusterView): Finding[] {
     (['emptyLeases', 'watches'] as const).flatMap((field): Finding[] => {
       const sum = (some: typeof all) => some.reduce((total, each) => total + each[field], 0);
       if (sum(all) < heldMany) return [];
-      // One connection is named if it alone is to blame.
-      const large = all.find((each) => each[field] >= heldMany && sum(all) - each[field] < heldMany);
+      // One connection is named if it alone is to blame. A holder without a port is the sum of the small ones.
+      const connections = all.filter(({ caller }) => caller?.address !== hostOf(caller)?.address);
+      const large = connections.find((each) => each[field] >= heldMany && sum(all) - each[field] < heldMany);
       const blamed = large ? [large] : all.filter((each) => each[field] > 0);
       const caller = large ? large.caller : hostOf(blamed[0]?.caller);
       const members = [...new Set(blamed.map(({ member }) => member))];

@@ -300,6 +300,10 @@ it('leases and watches are added up by host and user, over all connections and m
     ),
   );
   expect(holding(holder('a', 1, 512), holder('b', 2, 512), holder('a', 3, 176))).toEqual([]);
+  const small = { ...holder('a', 0, 1000), caller: { user: 'a', commonName: '', address: '10.0.0.7' } };
+  expect(holding(small, holder('a', 2, 100), holder('b', 3, 1))).toEqual(
+    like(/^note: m1 and m2 hold 1,100 leases .* lease prune 10.0.0.7$/, /^note: m1 and m2 hold 1,100 watches/),
+  );
   expect(holding(holder('a', 1, 5), holder('a', 2, 1000), holder('a', 3, 5))).toEqual(
     like(/^note: m2 holds 1,000 leases .* lease prune 10.0.0.7:2$/, /^note: m2 holds 1,000 watches/),
   );
