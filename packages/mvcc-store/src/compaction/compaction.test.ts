@@ -85,6 +85,18 @@ it('compactions run in the order of the requests', async () => {
   expect(readCompactMarks(opened.store.backend)).toEqual({ scheduled: 6, finished: 6 });
 });
 
+it('compactions that wait for another become one, and none ends before its records are gone', async () => {
+  writeSome(opened);
+  const { store, clock } = opened;
+  const left = [3, 4, 5, 7].map((revision) => store.compact(revision).done.then(() => records(opened)));
+  const [, ...joined] = await settle(clock, Promise.all(left));
+  expect(joined).toEqual(Array(3).fill(['6/0 a=4', '7/0 c=5']));
+  expect(store.compactionHashes().map(({ hashRevision }) => hashRevision)).toEqual([3]);
+  store.put(put('c', '6'));
+  await compact(opened, 8);
+  expect(store.compactionHashes()).toMatchObject([{ compactRevision: 7, hashRevision: 8 }, { hashRevision: 3 }]);
+});
+
 it('many records are deleted in steps with pauses, in which writes continue', async () => {
   const test = await openTestStore({ compactionBatchMax: 10, compactionPauseMs: 10 });
   for (let i = 0; i < 100; i++) test.store.put(put('key', `${i}`));

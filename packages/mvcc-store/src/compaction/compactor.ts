@@ -48,13 +48,18 @@ export interface CompactorOptions {
   readonly failpoints: Failpoints | undefined;
 }
 
-/** Runs compactions in the background, one after the other. */
+/**
+ * Runs compactions in the background, one after the other. Those that wait behind an unfinished one have no hash, so
+ * they become one: each would read all records that are kept.
+ */
 export class Compactor {
   readonly hashes = new CompactionHashes();
   readonly #state: StoreState;
   readonly #options: CompactorOptions;
   readonly #gate = new Gate({ sizeMax: 1 });
   #isStopped = false;
+  /** The compaction that waits, and that later ones join. */
+  #joinable: { revision: number; readonly done: Promise<void> } | undefined;
   readonly #lastPut = { count: 0, seenMs: Number.NEGATIVE_INFINITY };
   /** When the last compaction was scheduled, or else the store was loaded. */
   #scheduledMs: number;
@@ -84,9 +89,19 @@ export class Compactor {
     [this.#scheduledMs, this.#gentleUntilMs] = [nowMs, nowMs + gentleMs];
     // Readers learn of it at once, so that the waits of queued compactions do not add up.
     void state.pins.noneBelow(revision);
-    const done = this.#gate.run(() => this.#run(revision, before, previousWasFinished));
+    if (this.#joinable !== undefined) {
+      mark('a compaction joins one that waits');
+      this.#joinable.revision = revision;
+      return this.#joinable.done;
+    }
+    const done: Promise<void> = this.#gate.run(() => {
+      if (this.#joinable === waiting) this.#joinable = undefined;
+      return this.#run(waiting.revision, before, previousWasFinished);
+    });
+    const waiting = { revision, done };
+    if (!previousWasFinished) this.#joinable = waiting;
     done.catch((error: unknown) => {
-      if (!this.#isStopped) this.#options.logger.warn('compaction failed', { revision, error });
+      if (!this.#isStopped) this.#options.logger.warn('compaction failed', { revision: waiting.revision, error });
     });
     return done;
   }
