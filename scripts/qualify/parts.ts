@@ -100,8 +100,10 @@ const longOfPrograms = [
 const taken = longOfPrograms.flatMap(({ reads = [] }) => reads);
 const long: Stage = [[...longOfPrograms, part('libraries', 4, tests(except(common, taken)))]];
 
-const users = (...more: Part[]): Stage => [
-  [part('kubernetes', 5, shell('tools/e2e/kubernetes.sh'))],
+const controlPlane = shell('tools/e2e/kubernetes.sh');
+
+const users = (kubernetes: Work, ...more: Part[]): Stage => [
+  [part('kubernetes', 5, kubernetes)],
   [part('patroni', 4, shell('tools/e2e/patroni.sh'))],
   [
     part('simulator', 3, npm('test:all', 'simulate.property --testTimeout=900000'), {
@@ -128,7 +130,11 @@ const beyondCi = [
  */
 export const ci: readonly Stage[] = [
   [[part('long', 19, tests(except(common, beyondCi)), repository)]],
-  users(part('first-seeds', 1, simulate('--seed 700000 --seeds 6'))),
+  // There is no time to compile Kubernetes. This is the newest release that comes built. It has no RangeStream.
+  users(
+    setting('QUORATE_KUBERNETES=1.34.3', controlPlane),
+    part('first-seeds', 1, simulate('--seed 700000 --seeds 6')),
+  ),
 ];
 
 const withRarePaths = named('agreement', 'cluster-failures', 'held-version');
@@ -187,7 +193,7 @@ const alone: Stage = [
 const restarts: Stage = [[part('slow-faults', 4, tests(slowFaults))]];
 
 /** What `npm run qualify` runs, one stage after the other. */
-export const verdict: readonly Stage[] = [short, long, users(), restarts, alone, calm, shared];
+export const verdict: readonly Stage[] = [short, long, users(controlPlane), restarts, alone, calm, shared];
 
 /** How long stages are planned to take together. */
 export function plannedMinutes(stages: readonly Stage[]): number {

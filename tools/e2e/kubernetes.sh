@@ -4,7 +4,8 @@
 # Last, one member and three are restored from a snapshot.
 # With the arguments `shadow RELEASE`, the control plane runs on that etcd instead, beside a shadow. With `events`,
 # 10,000 Events expire. With `split`, Events, Leases and Pods move to clusters of their own.
-# Takes its programs from PATH, or from conda-forge if there is micromamba. Says so when it cannot run.
+# Compiles the release that kubernetes-programs/go.mod names, once. With QUORATE_KUBERNETES=VERSION, it takes that one
+# from conda-forge. Says so when it cannot run.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -17,12 +18,14 @@ export PATH=$PWD/node_modules/.bin:$PATH
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 command -v openssl >/dev/null || skip "no openssl"
-programs=$(dirname "$(command -v kube-apiserver || echo none)")
-if [ ! -x "$programs/kubectl" ] || [ ! -x "$programs/kube-controller-manager" ] || [ ! -x "$programs/kube-scheduler" ]; then
-  command -v micromamba >/dev/null || skip "no kube-apiserver, and no micromamba to install it"
+if [ -n "${QUORATE_KUBERNETES:-}" ]; then
+  command -v micromamba >/dev/null || skip "no micromamba to install it"
   micromamba create --yes --quiet --prefix "$work/conda" --override-channels --channel conda-forge \
-    kubernetes-server=1.34.3 kubernetes-client=1.34.3 >/dev/null || skip "kube-apiserver could not be installed"
+    kubernetes-{server,client}="$QUORATE_KUBERNETES" >/dev/null || skip "kube-apiserver could not be installed"
   programs=$work/conda/bin
+else
+  command -v go >/dev/null || skip "no Go to compile it with"
+  programs=$(tools/e2e/kubernetes-programs/build.sh)
 fi
 
 run() { node --conditions=@quorate/source "tools/e2e/src/kubernetes/$1.ts" "$programs" "${@:2}"; }
