@@ -41,7 +41,8 @@ const refused: readonly Edit[] = [
   ['deployment/checkout', /maxSurge: .*/, 'maxSurge: 2147483648', ''],
   ['daemonset/agent', /(?<=template.generation: ).*/, 'first', ''],
   ['apiservice/v1.metrics.example.com', /port: \d+/, 'port: https', ''],
-  ['thing/custom', /^metadata:/m, 'metadata:\n  labels: { ready: yes }', ''],
+  // Where mutating admission policies are on, it has labels already.
+  ['thing/custom', /(labels:\n(?: {4}.*\n)+ {2})?name: custom$/m, 'labels: { ready: yes }\n  name: custom', ''],
   ['thing/custom', /^spec:/m, 'spec:\n  most: .inf', ''],
 ];
 

@@ -19,6 +19,7 @@ import { Cluster } from '../process/cluster.ts';
 import { say } from '../process/say.ts';
 import { compareEdits } from './compare-edits.ts';
 import { ControlPlane } from './control-plane.ts';
+import { eventually } from './eventually.ts';
 
 const [programs = '', work = '', recording] = process.argv.slice(2);
 const manifests = join(import.meta.dirname, 'one-of-each-kind.yaml');
@@ -112,14 +113,15 @@ try {
     metadata: { name: 'authorities' },
     spec: { trustBundle: ca },
   });
-  await plane.kubectl('wait', '--for=condition=Established', 'crd/things.example.com');
-  await plane.apply({
+  const thing = {
     apiVersion: 'example.com/v1',
     kind: 'Thing',
     metadata: { name: 'custom', namespace: 'shop' },
     active: true,
     spec: { size: 1, replicas: 1, html: '<b> & "quotes"', ratio: 0.25 },
-  });
+  };
+  // The API server's admission learns of a new kind some seconds after it is established.
+  await eventually(() => plane.apply(thing));
   const oneOfEach = new Map<string, string>();
   for await (const { key: storedKey, value } of client.kv.scan(prefix('/registry/'))) {
     const metadata = isKubernetesObject(value) ? metadataOf(value) : undefined;

@@ -9,16 +9,14 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { Authority, secured } from '../cluster/certificates.ts';
 import { MemberProcess } from '../process/member-process.ts';
 import { say } from '../process/say.ts';
 import { inRepository } from '../programs/repository.ts';
 import { ControlPlane } from './control-plane.ts';
+import { eventually } from './eventually.ts';
 import { Informer } from './informer.ts';
-
-const patienceMs = 120_000;
 
 const [programs = '', work = ''] = process.argv.slice(2);
 const folder = join(work, 'restore');
@@ -38,16 +36,6 @@ function etcdctl(...words: readonly string[]): Promise<unknown> {
   const tls = { ETCDCTL_CACERT: client.ca, ETCDCTL_CERT: client.cert, ETCDCTL_KEY: client.key };
   const env = { ...process.env, ...tls, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: first.endpoint };
   return promisify(execFile)(join(folder, 'etcdctl'), words, { cwd: folder, env });
-}
-
-async function eventually(attempt: () => Promise<unknown>): Promise<void> {
-  for (const endMs = performance.now() + patienceMs; ; await wait(500)) {
-    try {
-      return void (await attempt());
-    } catch (error) {
-      if (performance.now() > endMs) throw error;
-    }
-  }
 }
 
 /** Loses an object and gains another after a snapshot, and expects `restore` to undo both. */
