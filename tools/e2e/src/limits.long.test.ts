@@ -78,7 +78,8 @@ if (process.platform === 'linux') {
     expect(Number(addressBytes) + Number(limitBytes)).toBeLessThan((3072 + 100) * mebibyte);
   });
 
-  it.each(['-v 1572864', '-d 716800'])('a member refuses to start under ulimit %s', async (limit) => {
+  const tooLow = ['-v 1572864', '-v 1200000', '-d 716800', '-d 500000'];
+  it.each(tooLow)('a member refuses to start under ulimit %s', async (limit) => {
     await using member = await MemberProcess.prepare();
     member.startThrough(['sh', '-c', `ulimit ${limit} && exec "$@"`, 'sh']);
     member.start([member]);
