@@ -21,9 +21,9 @@ async function limitedTo(mebibytes: number) {
   };
   stack.adopt(setInterval(look, 20), clearInterval);
   /** A stream that counts what it gets. */
-  const watch = (count: number, request: (at: number) => Partial<WatchCreateRequest>) => {
+  const watch = (count: number, request: (at: number) => Partial<WatchCreateRequest>, through = channel) => {
     const seen = { created: 0, refused: 0, responses: 0, events: 0, bytes: 0, error: undefined as unknown };
-    const call = channel.makeBidiStreamRequest(
+    const call = through.makeBidiStreamRequest(
       Watch.path,
       (value: WatchCreateRequest) =>
         Buffer.from(WatchRequest.encode({ requestUnion: { case: 'createRequest', value } })),
@@ -40,7 +40,8 @@ async function limitedTo(mebibytes: number) {
     stack.defer(() => call.cancel());
     return seen;
   };
-  return { member, client, watch, peak: () => peak, [Symbol.asyncDispose]: () => stack.disposeAsync() };
+  const connect = () => stack.adopt(openChannel(member.endpoint), (it) => it.close());
+  return { member, client, watch, connect, peak: () => peak, [Symbol.asyncDispose]: () => stack.disposeAsync() };
 }
 
 const range = (start: string, end: string) => ({ key: Buffer.from(start), rangeEnd: Buffer.from(end) });
@@ -103,6 +104,29 @@ it.runIf(process.platform === 'linux')(
     expect(seen.refused).toBeGreaterThan(0);
     for (let id = 0; id < 200; id++) await site.client.put(`k${id}/`, 'value');
     await expect.poll(() => seen.events, patience).toBe(200);
+    expect(site.peak()).toBeLessThan(200);
+  },
+  180_000,
+);
+
+it.runIf(process.platform === 'linux')(
+  'of 10,000 streams with a watcher each, the last ones end, and the others and large writes are served',
+  async () => {
+    await using site = await limitedTo(200);
+    const seen = [];
+    for (let connection = 0; connection < 20; connection++) {
+      const channel = site.connect();
+      const opened = Array.from({ length: 500 }, () => site.watch(1, () => range('k', 'l'), channel));
+      await expect.poll(() => opened.every(({ created, error }) => created || error), patience).toBe(true);
+      seen.push(...opened);
+    }
+    const accepted = seen.filter(({ created }) => created);
+    expect(accepted.length).toBeGreaterThan(2_000);
+    expect(seen.at(-1)).toMatchObject({ refused: 1, error: { code: 8 } });
+    await Promise.all(Array.from({ length: 3 }, () => site.client.put('other', 'v'.repeat(1_400_000))));
+    await site.client.put('k', 'value');
+    await expect.poll(() => accepted.every(({ events, error }) => error || events), patience).toBe(true);
+    expect(accepted.filter(({ error }) => error)).toEqual([]);
     expect(site.peak()).toBeLessThan(200);
   },
   180_000,

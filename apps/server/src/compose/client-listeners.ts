@@ -68,7 +68,7 @@ export class ClientListeners {
         ...(account?.dropped && {
           'held-bytes': account.dropped.bytes,
           'limit-bytes': Math.floor(account.dropped.bytesMax),
-          'what-to-do': 'let the client read its responses without pauses, or give the member more memory',
+          'what-to-do': 'let the client send less at a time and read without pauses, or give the member more memory',
         }),
       });
   }

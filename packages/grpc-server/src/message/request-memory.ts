@@ -3,22 +3,34 @@ import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 import type { MessageMemory } from './receive-buffer.ts';
 
-/** The memory that the unfinished requests of one connection take. */
+/** The memory that the unfinished requests and the streaming calls of one connection take. */
 export class RequestMemory implements MessageMemory {
   readonly holding: Holding;
+  readonly #streams: Holding;
+  readonly #sharing: Sharing;
   readonly #bytesMax: number;
 
   constructor(sharing: Sharing, account: Account) {
     this.holding = sharing.requests.holdingOf(account);
+    this.#streams = sharing.watchers.holdingOf(account);
+    this.#sharing = sharing;
     this.#bytesMax = sharing.bytesMax(limits.requestsOfClient);
   }
 
   /** Throws etcd's "too many requests" if the connection holds too much. */
   add(bytes: number): void {
     this.holding.add(bytes);
-    if (bytes > 0 && this.holding.bytes > this.#bytesMax) {
-      throw new RpcError(StatusCode.ResourceExhausted, 'etcdserver: too many requests');
-    }
+    if (bytes > 0 && this.holding.bytes > this.#bytesMax) throw tooManyRequests();
+  }
+
+  /**
+   * Counts a streaming call apart from the requests, which would otherwise be dropped for it. Throws etcd's "too many
+   * requests", and counts nothing, if there is no room.
+   */
+  addStream(bytes: number): void {
+    const hasRoom = this.#streams.bytes + bytes <= this.#bytesMax && this.#sharing.hasRoomForStream(bytes);
+    if (bytes > 0 && !hasRoom) throw tooManyRequests();
+    this.#streams.add(bytes);
   }
 
   get bytes(): number {
@@ -28,6 +40,11 @@ export class RequestMemory implements MessageMemory {
   /** Ends the connection and subtracts everything it holds. */
   close(): void {
     this.holding.release();
+    this.#streams.release();
     this.holding.account.drop('closed');
   }
+}
+
+function tooManyRequests(): RpcError {
+  return new RpcError(StatusCode.ResourceExhausted, 'etcdserver: too many requests');
 }

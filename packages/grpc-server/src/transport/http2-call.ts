@@ -19,7 +19,8 @@ import {
 } from '../message/framing.ts';
 import { MessageReader } from '../message/message-reader.ts';
 import { framedParts, prefixOf } from '../message/prefix.ts';
-import { type MessageMemory, ReceiveBuffer } from '../message/receive-buffer.ts';
+import { ReceiveBuffer } from '../message/receive-buffer.ts';
+import type { RequestMemory } from '../message/request-memory.ts';
 import type { Peer } from '../rpc/call.ts';
 import { openStream, runUnary } from '../rpc/run-call.ts';
 import { ServerCall } from '../rpc/server-call.ts';
@@ -49,7 +50,7 @@ export interface CallConnection {
   readonly core: ServerCore;
   readonly peer: Peer;
   /** Accounts for the memory held by requests. */
-  readonly memory: MessageMemory;
+  readonly memory: RequestMemory;
   /**
    * Admits large messages in turns. Until its turn, each has sent no more than its stream's initial window. A client
    * with a thousand large requests in progress is therefore served without filling the memory.
@@ -69,6 +70,8 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
   #reader: MessageReader | undefined = undefined;
   #pump: StreamPump | undefined = undefined;
   #remoteEnded = false;
+  /** What a streaming call has been charged. */
+  #streamBytes = 0;
   /** The memory of the data that is being received, if that is only lent. */
   #lent: ArrayBufferLike | undefined = undefined;
   /** A message is being decompressed. The result waits in `#unpacked` until it is read. */
@@ -89,14 +92,19 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
 
   /** Starts the call. `endStream` is true if nothing follows the headers. */
   start(endStream: boolean): void {
+    const isUnary = this.registered.definition.kind === 'unary';
     try {
-      this.#connection.memory.add(callBytes);
+      if (isUnary) this.#connection.memory.add(callBytes);
+      else {
+        this.#connection.memory.addStream(callBytes);
+        this.#streamBytes = callBytes;
+      }
     } catch (error) {
       this.fail(error);
       return;
     }
     this.#remoteEnded = endStream;
-    if (this.registered.definition.kind === 'unary') {
+    if (isUnary) {
       if (endStream) this.fail(missingRequest());
       else this.watchDeadline();
       return;
@@ -256,7 +264,7 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
       super.finishWith(message);
       return;
     }
-    this.#connection.memory.add(-callBytes);
+    this.handlerDone();
     this.#stream.answer(
       openingHeaders(this.#encoding, this.initialMetadata),
       framedParts(message),
@@ -330,7 +338,8 @@ export class Http2Call extends ServerCall implements StreamHandler<ServerStream>
   }
 
   protected override handlerDone(): void {
-    this.#connection.memory.add(-callBytes);
+    if (this.registered.definition.kind === 'unary') this.#connection.memory.add(-callBytes);
+    else this.#connection.memory.addStream(-this.#streamBytes);
   }
 
   #end(status: RpcError | undefined): void {

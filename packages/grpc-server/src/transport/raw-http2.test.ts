@@ -219,6 +219,32 @@ it('a client that reads none of too much is disconnected, one that has read ever
   expect(reader.session.closed).toBe(false);
 });
 
+it('streams that stay open are refused at their limits, and take no room from requests', async () => {
+  const sharing = new Sharing({ clock: systemClock, processBytes: 4 * 1024 * 1024 });
+  await using _server = await start({ sharing });
+  await using stack = new AsyncDisposableStack();
+  const clients = Array.from({ length: 7 }, () => stack.use(new RawClient()));
+  const open = async ({ session }: RawClient) => {
+    const stream = session.request({ ...grpcHeaders, ':path': '/test.Echo/Chat' }).on('error', () => {});
+    stream.resume().write(frameMessage(Buffer.from('x')));
+    return await new Promise((resolve) => stream.on('response', (headers) => resolve(headers['grpc-status'])));
+  };
+  const accepted: number[] = [];
+  for (const client of clients) {
+    const statuses = await Promise.all(Array.from({ length: 100 }, () => open(client)));
+    expect(new Set(statuses).difference(new Set([undefined]))).toEqual(new Set(['8']));
+    accepted.push(statuses.filter((status) => status === undefined).length);
+  }
+  // 4 % for each connection, and 20 % for all.
+  expect(accepted).toEqual([81, 81, 81, 81, 81, 4, 0]);
+  await using writer = new RawClient();
+  const large = frameMessage(Buffer.alloc(150_000));
+  expect((await writer.send({ ...grpcHeaders, ':path': '/test.Echo/Unary' }, large)).trailers['grpc-status']).toBe('0');
+  expect(sharing.clients.drops).toBe(0);
+  await stack.disposeAsync();
+  await expect.poll(() => sharing.watchers.bytes).toBe(0);
+});
+
 it('many large requests at once on one connection are all served', async () => {
   await using _server = await start();
   await using client = new RawClient();

@@ -1,3 +1,4 @@
+import { RpcError } from '../../status/rpc-error.ts';
 import { StatusCode, statusCodeNames } from '../../status/status-code.ts';
 import { etcdError, toEtcdError } from '../etcd-errors.ts';
 
@@ -24,10 +25,12 @@ function rpcText(code: StatusCode, message: string): string {
 
 export const revokedReason: string = reasonOf(etcdError('permission-denied'));
 
-export const noMemoryReason: string = rpcText(
+export const noMemory: RpcError = new RpcError(
   StatusCode.ResourceExhausted,
   'etcdserver: no memory for another watcher; cancel some, use another member, or give this one more memory',
 );
+
+export const noMemoryReason: string = rpcText(noMemory.code, noMemory.message);
 
 export const tooLargeReason: string = rpcText(
   StatusCode.ResourceExhausted,

@@ -11,7 +11,14 @@ import type { MemberView } from '../backend.ts';
 import { etcdError } from '../etcd-errors.ts';
 import { headerAt } from '../response-header.ts';
 import { type EtcdServiceOptions, GRPC_OVERHEAD_BYTES } from '../service-options.ts';
-import { noMemoryReason, permissionDenied, reasonOf, revokedReason, tooLargeReason } from './cancel-reasons.ts';
+import {
+  noMemory,
+  noMemoryReason,
+  permissionDenied,
+  reasonOf,
+  revokedReason,
+  tooLargeReason,
+} from './cancel-reasons.ts';
 import { ProgressTimer } from './progress-timer.ts';
 import { RequestOrder } from './request-order.ts';
 import type { WatchBackend } from './watch-backend.ts';
@@ -300,6 +307,8 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     const reason = this.#reasonAgainst(request) ?? this.#charge(bytes);
     if (reason !== undefined) {
       this.#refuse(reason);
+      // Streams that never got a watcher would take the room of those that renew leases.
+      if (reason === noMemoryReason && this.#holding?.bytes === 0) this.#call.fail(noMemory);
       return;
     }
     // The charge may have ended it.
