@@ -1,10 +1,10 @@
-import { type Clock, knob } from '@quorate/ports';
+import { type Clock, knob, mark } from '@quorate/ports';
 import { limits } from '@quorate/scheduler';
 import { keyTextOf } from '../history/record-reader.ts';
 import { stateOf } from '../state/store-state.ts';
 import type { Store } from '../store/store.ts';
 import { FanOut } from './fan-out.ts';
-import { findRecords } from './find-records.ts';
+import { findRecords, type Share } from './find-records.ts';
 import { Gathering } from './gathering.ts';
 import { eventOf, HistoryReader } from './history-reader.ts';
 import { KeyFilter } from './key-filter.ts';
@@ -27,6 +27,17 @@ export const sectionShareMin: number = 1 / 64;
  */
 const wholeShareMax = 2 * sectionShareMin;
 
+/** What an event takes in memory besides its record, in bytes. */
+const eventExtraBytes = 128;
+
+/** Whether the events are the records as they are, and no limit can end their section early. */
+function isPlain(shares: readonly Share[], bytesMax: number): boolean {
+  const bytes = shares.reduce((sum, share) => sum + share.bytes + share.records * eventExtraBytes, 0);
+  return (
+    bytes <= bytesMax && shares.every(({ watcher, records }) => watcher.isPlain && records < watchResponseRevisions.max)
+  );
+}
+
 /**
  * A section of history, read for some watchers in steps from the first revision that one of them has not received. It
  * is long enough that they get the same responses as from etcd. Once it is complete, the watchers take their events.
@@ -41,6 +52,7 @@ export class HistorySection {
   /** Set if all watchers are for single keys. */
   readonly #keys: KeyFilter | undefined;
   readonly #end: number;
+  readonly #isPlain: boolean;
   /** A watcher has as many events as fit into a response. */
   #isFull = false;
   /** For each watcher with events, the set that holds them. Complete once everything has been read. */
@@ -66,6 +78,12 @@ export class HistorySection {
     }
     this.#reader = new HistoryReader(store, clock, this.#fanOut, first);
     if (found !== undefined) this.#reader.readOnly(found.places, this.#end);
+    const shares = found?.shares;
+    this.#isPlain = shares !== undefined && isPlain(shares, bytesMax);
+    if (!this.#isPlain) return;
+    mark('records go straight to their watchers');
+    for (const { watcher, records, bytes } of shares ?? [])
+      if (records > 0) watcher.set?.expect(watcher, records, bytes);
   }
 
   /** The last revision that was read completely. */
@@ -89,6 +107,7 @@ export class HistorySection {
   #readStep(): boolean {
     // Watchers get what was read before the compaction, and learn of it afterwards.
     if (!this.#reader.isWithinRevision && this.#reader.revision < this.#store.compactRevision) return false;
+    if (this.#isPlain) return this.#reader.stepToWatchers();
     return this.#reader.step(
       (revision) => revision <= this.#end && !this.#isFull && !this.gathering.isFull,
       (recordKey, kv) => this.#add(recordKey, kv),

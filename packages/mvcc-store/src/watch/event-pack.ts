@@ -15,6 +15,9 @@ const deleteType = 1;
 /** Memory is allocated for this many bytes at most, unless one event takes more. */
 const eventPartBytes = knob('eventPartBytes', 256 * 1024, 64);
 
+/** The tags and lengths around a record of up to 2 MiB. */
+const framingBytesMax = 8;
+
 const smallBlockBytes = 16 * 1024;
 
 /** Packs share an event from this many bytes on. A smaller one is copied as quickly as it is referred to. */
@@ -105,6 +108,12 @@ export class EventPack {
   /** Bytes in its own blocks. */
   #copiedBytes = 0;
   #whole: Delivery | undefined;
+  readonly #expectedBytes: number;
+
+  /** If the records are known beforehand, their events get few blocks of memory. */
+  constructor(records = 0, recordBytes = 0) {
+    this.#expectedBytes = recordBytes + records * framingBytesMax;
+  }
 
   get byteLength(): number {
     return this.#byteLength;
@@ -117,7 +126,7 @@ export class EventPack {
   add(event: WatchEvent, prevKv: Uint8Array | undefined, overflow?: Overflow): number {
     assert(!isFreed(event.kv) && (prevKv === undefined || !isFreed(prevKv)), 'an event is packed before it is freed');
     const previousBytes = prevKv?.length ?? overflow?.previousBytes;
-    const size = sizeOf(event, previousBytes);
+    const size = sizeOf(event.isDelete, event.kv, previousBytes);
     const bytes = 1 + delimitedSize(size);
     const form = previousBytes === undefined ? 0 : 1;
     let memory = this.#marks.at(-1)?.revision === event.revision ? 0 : this.#mark(event.revision);
@@ -132,14 +141,14 @@ export class EventPack {
       if (event.shared[form] === undefined) {
         // It has no single owner, so the garbage collector frees it.
         event.shared[form] = new Uint8Array(Buffer.allocUnsafeSlow(bytes).buffer);
-        memory += write(event.shared[form], 0, size, event, prevKv);
+        memory += write(event.shared[form], 0, size, event.isDelete, event.kv, prevKv);
       }
       this.#endPart();
       this.#parts.push(event.shared[form]);
       memory += referenceBytes;
     } else {
       memory += this.#makeRoom(bytes);
-      this.#used = write(this.#block, this.#used, size, event, prevKv);
+      this.#used = write(this.#block, this.#used, size, event.isDelete, event.kv, prevKv);
       this.#copiedBytes += bytes;
       event.isPacked = true;
     }
@@ -147,6 +156,19 @@ export class EventPack {
     this.#byteLength += bytes;
     this.#whole = undefined;
     return memory;
+  }
+
+  /** Like `add`, for an event that has no previous value, and is neither shared nor only measured. */
+  addPlain(revision: number, isDelete: boolean, kv: Uint8Array): void {
+    const size = sizeOf(isDelete, kv, undefined);
+    const bytes = 1 + delimitedSize(size);
+    if (this.#marks.at(-1)?.revision !== revision) this.#mark(revision);
+    this.#makeRoom(bytes);
+    this.#used = write(this.#block, this.#used, size, isDelete, kv, undefined);
+    this.#copiedBytes += bytes;
+    this.#count++;
+    this.#byteLength += bytes;
+    this.#whole = undefined;
   }
 
   /** The events from a revision on; undefined if there are none. The same object for all who get all events. */
@@ -187,7 +209,10 @@ export class EventPack {
     this.#endPart();
     const copied = this.#copiedBytes;
     const wanted = Math.min(2 * copied, Math.max(smallBlockBytes, copied / 4), eventPartBytes.max);
-    this.#block = this.#memory.allocate(bytes * Math.max(1, Math.floor(wanted / bytes)));
+    const expected = this.#expectedBytes - copied;
+    const isAllExpected = expected >= bytes && expected <= eventPartBytes.max;
+    const length = Math.max(wanted, Math.min(expected, eventPartBytes.max));
+    this.#block = this.#memory.allocate(isAllExpected ? expected : bytes * Math.max(1, Math.floor(length / bytes)));
     return this.#block.length;
   }
 
@@ -206,7 +231,7 @@ export class EventPack {
 }
 
 /** The size of an `mvccpb.Event`. */
-function sizeOf({ isDelete, kv }: WatchEvent, previousBytes: number | undefined): number {
+function sizeOf(isDelete: boolean, kv: Uint8Array, previousBytes: number | undefined): number {
   const previousField = previousBytes === undefined ? 0 : 1 + delimitedSize(previousBytes);
   return (isDelete ? 2 : 0) + 1 + delimitedSize(kv.length) + previousField;
 }
@@ -216,16 +241,17 @@ function write(
   out: Uint8Array,
   offset: number,
   size: number,
-  event: WatchEvent,
+  isDelete: boolean,
+  kv: Uint8Array,
   prevKv: Uint8Array | undefined,
 ): number {
   let at = writeVarint(out, writeVarint(out, offset, eventsTag), size);
-  if (event.isDelete) {
+  if (isDelete) {
     out[at++] = typeTag;
     out[at++] = deleteType;
   }
   out[at++] = kvTag;
-  at = writeBytes(out, at, event.kv);
+  at = writeBytes(out, at, kv);
   if (prevKv === undefined) return at;
   out[at++] = prevKvTag;
   return writeBytes(out, at, prevKv);

@@ -23,12 +23,25 @@ export interface RecordPlace {
   readonly main: number;
   readonly sub: number;
   readonly isTombstone: boolean;
+  /** The size of the record, or of the key if it is a tombstone. */
+  readonly bytes: number;
+  /** The first watcher that needs it. */
+  readonly watcher: Watcher;
 }
 
 /** The records that the first of some watchers need, in order. */
 export interface FoundRecords {
   readonly watchers: readonly Watcher[];
   readonly places: readonly RecordPlace[];
+  /** The records of each of these watchers. Undefined if some have a key in common. */
+  readonly shares: readonly Share[] | undefined;
+}
+
+/** What was found for one watcher. */
+export interface Share {
+  readonly watcher: Watcher;
+  readonly records: number;
+  readonly bytes: number;
 }
 
 /**
@@ -48,21 +61,26 @@ export function findRecords(
   /** For each key that has been passed, the revision from which on its records are among the places. */
   const foundFrom = new Map<number, number>();
   let workLeft = Math.min(searchRecords.max, (last - first + 1) / 2);
-  let [bytes, taken] = [0, 0];
-  for (const { start, end, nextRevision } of watchers) {
-    const before = places.length;
-    const isEnough = bytes > searchBytes.max && taken >= watchers.length * searchShareMin;
+  const shares: Share[] = [];
+  let bytes = 0;
+  let overlaps = false;
+  for (const watcher of watchers) {
+    const { start, end, nextRevision } = watcher;
+    const [before, bytesBefore] = [places.length, bytes];
+    const isEnough = bytes > searchBytes.max && shares.length >= watchers.length * searchShareMin;
     workLeft -= recordsPerRange;
     index.visit(keyBytes(start), end === undefined ? undefined : keyBytes(end), (entry) => {
       const known = foundFrom.get(entry) ?? last + 1;
+      if (known <= last) overlaps = true;
       if (nextRevision < known) foundFrom.set(entry, nextRevision);
       workLeft -= recordsPerKey;
       for (let at = entries.positionAt(entry, known - 1); at >= 0 && workLeft >= 0; at--, workLeft--) {
         const main = entries.mainAt(entry, at);
         if (main < nextRevision) break;
         const isTombstone = entries.isTombstoneAt(entry, at);
-        places.push({ main, sub: entries.subAt(entry, at), isTombstone });
-        bytes += isTombstone ? 0 : entries.valueBytesAt(entry, at);
+        const size = isTombstone ? entries.key(entry).length : entries.valueBytesAt(entry, at);
+        places.push({ main, sub: entries.subAt(entry, at), isTombstone, bytes: size, watcher });
+        bytes += size;
       }
       return workLeft >= 0;
     });
@@ -72,8 +90,9 @@ export function findRecords(
       break;
     }
     if (workLeft < 0) return undefined;
-    taken++;
+    shares.push({ watcher, records: places.length - before, bytes: bytes - bytesBefore });
   }
   mark('the index names the records for a watcher');
-  return { watchers: watchers.slice(0, taken), places: places.sort((a, b) => a.main - b.main || a.sub - b.sub) };
+  places.sort((a, b) => a.main - b.main || a.sub - b.sub);
+  return { watchers: watchers.slice(0, shares.length), places, shares: overlaps ? undefined : shares };
 }

@@ -1,4 +1,4 @@
-import { type Clock, knob, mark } from '@quorate/ports';
+import { assert, type Clock, knob, mark } from '@quorate/ports';
 import { isTombstoneKey, mainOf, revisionKey, subOf, tombstoneKey } from '@quorate/protocol/conventions';
 import { keyOf, keyTextOf } from '../history/record-reader.ts';
 import { encodeDeleted } from '../state/key-value.ts';
@@ -7,6 +7,7 @@ import { WorkSlice } from '../state/work-slice.ts';
 import type { Store } from '../store/store.ts';
 import type { RecordPlace } from './find-records.ts';
 import { type KeyAt, WatchEvent } from './watch-event.ts';
+import type { WatcherSet } from './watcher.ts';
 
 /** The work of one step, in records. It takes a few milliseconds. */
 export const watchStepRecords = knob('watchStepRecords', 4_000, 1);
@@ -179,10 +180,46 @@ export class HistoryReader {
     slice.begin();
     this.#visit(visit);
     if (stop === undefined && this.revision <= end) this.#moveTo(end + 1);
-    this.#store.sharing.streams.count(this.#stepBytes);
-    this.#stepBytes = 0;
+    this.#countStep();
     if (this.sub > 0) mark('a revision is read in several steps');
     return stop === 'paused';
+  }
+
+  /**
+   * Like `step`, for records that were named with `readOnly`, and are all wanted. Each goes straight to the set of its
+   * watcher, which must be its only one, and want plain events.
+   */
+  stepToWatchers(): boolean {
+    assert(this.#only !== undefined, 'only found records name their watcher');
+    const { places, last } = this.#only;
+    const { slice } = this;
+    const leftMin = Math.max(0, places.length - this.#fetchedRecords);
+    this.#fetchedRecords = Number.POSITIVE_INFINITY;
+    slice.begin();
+    while (places.length > leftMin) {
+      const place = places.pop() as RecordPlace;
+      const { main, sub, isTombstone, watcher } = place;
+      const kv = isTombstone ? this.#deletionAt(place) : this.#state.readRecord(main, sub, place.bytes);
+      (watcher.set as WatcherSet).appendPlain(watcher, main, isTombstone, kv);
+      this.revision = main;
+      this.sub = sub + 1;
+      this.#spend(2, kv.length);
+      if (slice.isOver) break;
+    }
+    if (places.length === 0) this.#moveTo(last + 1);
+    this.#countStep();
+    return places.length > 0;
+  }
+
+  /** The KeyValue of its event. */
+  #deletionAt(place: RecordPlace): Uint8Array {
+    const stored = this.#state.backend.bucket('key').get(keyOfPlace(place), true);
+    return encodeDeleted(keyOf(this.#state.checked(place.main, place.sub, stored)), place.main);
+  }
+
+  #countStep(): void {
+    this.#store.sharing.streams.count(this.#stepBytes);
+    this.#stepBytes = 0;
   }
 
   #spend(records: number, bytes: number): void {

@@ -1,3 +1,4 @@
+import { assert } from '@quorate/ports';
 import { isOpenEnd } from '@quorate/protocol';
 import type { WatcherOptions, WatchSink } from '@quorate/protocol/conventions';
 import { keyText } from '../tree-index/key-text.ts';
@@ -92,6 +93,11 @@ export class Watcher {
     this.nextRevision = nextRevision;
   }
 
+  /** Whether it wants every event of its keys, without the previous version. */
+  get isPlain(): boolean {
+    return (this.variant & (prevKv | withoutDeletes | withoutPuts)) === 0;
+  }
+
   covers(key: string): boolean {
     return this.isExact ? key === this.start : key >= this.start && (this.end === undefined || key < this.end);
   }
@@ -180,6 +186,20 @@ export class WatcherSet {
     return bytes;
   }
 
+  /** Announces the records that `appendPlain` will get for a watcher, and their size. */
+  expect(watcher: Watcher, records: number, bytes: number): void {
+    (this.#variantOf(watcher) as Variant).pack = new EventPack(records, bytes);
+  }
+
+  /** Like `append`, for an event that only this watcher needs. */
+  appendPlain(watcher: Watcher, revision: number, isDelete: boolean, kv: Uint8Array): void {
+    if (this.revisions.at(-1) !== revision) this.revisions.push(revision);
+    this.eventCount++;
+    const pack = this.#variantOf(watcher)?.pack;
+    assert(pack !== undefined, 'plain events are announced');
+    pack.addPlain(revision, isDelete, kv);
+  }
+
   /** Releases the events. */
   clear(): void {
     this.revisions.length = 0;
@@ -196,7 +216,8 @@ export class WatcherSet {
   }
 
   #variantOf({ variant }: Watcher): Variant | undefined {
-    return this.#variants.find(({ options }) => options === variant);
+    const first = this.#variants[0];
+    return first?.options === variant ? first : this.#variants.find(({ options }) => options === variant);
   }
 }
 
