@@ -63,7 +63,7 @@ export const limits = {
   responsesOfClient: memory(1024, 12, 'responses that wait on one connection, before it may make no more requests'),
   reads: memory(256, 5, 'responses that are built in memory at the same time; beyond it, only the oldest continues'),
   chunks: memory(128, 4, 'chunks of streamed ranges and events that are being sent; further ones wait'),
-  watchers: memory(2048, 20, 'watchers and streams, or half of what clients may hold if less; more are refused'),
+  watchers: memory(2048, 20, 'watchers, or half of what clients may hold if that is less; further ones are refused'),
   waitingEvents: memory(256, 8, 'prepared events that wait for their clients; the oldest are read again later'),
   busyStream: memory(2, 0.25, 'events that a busy stream may queue, before its watchers fall back to the history'),
   busyStreams: places(16, 'such streams at a time; the others pause at 64 KiB'),

@@ -11,8 +11,6 @@ import { setSystemTimer, UnreadResponses } from './unread-responses.ts';
 const spareShare = 0.005;
 /** What the response to a write may take, whatever other clients hold. Enough for a few of the largest values. */
 const smallResponseBytes = 16 * 1024 ** 2;
-/** Watchers leave the rest of their budget to other streams, such as those that renew leases. */
-const watchersShare = 0.9;
 
 export interface SharingOptions {
   /** Without `setTimer`, the system's timers are used. */
@@ -35,7 +33,6 @@ export class Sharing {
   readonly jsonRequests: Budget;
   readonly responses: Budget;
   readonly stalledResponses: Budget;
-  /** Watchers and streaming calls. Ask for room first, so that a new one is refused and nobody is dropped. */
   readonly watchers: Budget;
   /** Fills the two budgets of responses with those that are complete. */
   readonly unread: UnreadResponses;
@@ -97,19 +94,9 @@ export class Sharing {
     return bytes / Math.max(smallResponseBytes, Math.min(this.responseBytesMax, this.responses.freeBytes));
   }
 
-  /** Whether a new streaming call may take this many bytes of `watchers`. */
-  hasRoomForStream(bytes: number): boolean {
-    return this.watchers.bytes + bytes <= this.#lastingBytesMax;
-  }
-
-  /** The same for a new watcher. */
+  /** Whether watchers may take this many more bytes. They stay for long, so they leave room for requests. */
   hasRoomForWatcher(bytes: number): boolean {
-    return this.watchers.bytes + bytes <= this.#lastingBytesMax * watchersShare;
-  }
-
-  /** Watchers and streams stay for long, so they leave room for requests. */
-  get #lastingBytesMax(): number {
-    return Math.min(this.watchers.bytesMax, this.clients.bytesMax / 2);
+    return this.watchers.bytes + bytes <= Math.min(this.watchers.bytesMax, this.clients.bytesMax / 2);
   }
 
   /** Takes note of how much memory the member needs without its clients, in bytes. They get what is left. */

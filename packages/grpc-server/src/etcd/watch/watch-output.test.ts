@@ -108,8 +108,7 @@ it('past the limit the new watcher is refused, until another one ends', async ()
   let response = await create();
   for (let count = 0; count < 100 && !response.canceled; count++) response = await create();
   expect(response).toMatchObject({ created: true, cancelReason: expect.stringContaining('no memory for another') });
-  expect(sharing.clients.bytes).toBeGreaterThan(16_000);
-  expect(sharing.hasRoomForStream(2_000)).toBe(true);
+  expect(sharing.clients.bytes).toBeGreaterThan(18_000);
   cancel(0n);
   await stream.next();
   expect(await create()).toMatchObject({ created: true, canceled: false });
