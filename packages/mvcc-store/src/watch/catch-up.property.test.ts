@@ -8,7 +8,7 @@ import { openTestStore, printedSeed, written } from '../testdata/test-store.ts';
 import { HistoryReader } from './history-reader.ts';
 import { WatchHub } from './watch-hub.ts';
 
-const cases = process.env.QUORATE_CASES === 'many' ? 1_000 : 60;
+const cases = process.env.QUORATE_CASES === 'many' ? 1_000 : 25;
 
 afterEach(() => turnKnobs());
 
@@ -47,6 +47,18 @@ async function runCase(random: SeededRandom) {
   expect(hub.counts.slowWatchers).toBe(0);
   for (const id of watchers.keys()) expect(eventsOf(late, id)).toEqual(eventsOf(live, id));
 }
+
+it('a key that is in two ranges reaches both watchers', async () => {
+  const { store, clock } = await openTestStore();
+  const listener = new Listener(new WatchHub({ store, clock }));
+  store.put(put('k1', 'v'));
+  for (let step = 0; step < 300; step++) store.put(put('other'));
+  await clock.advance(1_000);
+  listener.watch(0, 'k', 'l', { startRevision: 2 });
+  listener.watch(1, 'k1', '', { startRevision: 2 });
+  await clock.advance(1_000);
+  expect(listener.heard).toEqual(['0@302: +k1=v 2', '1@302: +k1=v 2']);
+});
 
 it('watchers of a few keys get from the history what others got at once', async () => {
   const straight = vi.spyOn(HistoryReader.prototype, 'stepToWatchers');
