@@ -34,6 +34,8 @@ export class Sharing {
   readonly responses: Budget;
   readonly stalledResponses: Budget;
   readonly watchers: Budget;
+  /** Streaming calls, without their messages. Ask for room first, so that the new one is refused. */
+  readonly openStreams: Budget;
   /** Fills the two budgets of responses with those that are complete. */
   readonly unread: UnreadResponses;
   readonly reads: Reads;
@@ -55,6 +57,7 @@ export class Sharing {
     this.responses = this.#budget('unread_answers', limits.responses, this.clients);
     this.stalledResponses = this.#budget('unread_answers', limits.stalledResponses, this.responses);
     this.watchers = this.#budget('watchers', limits.watchers, this.responses);
+    this.openStreams = this.#budget('open_streams', limits.openStreams, this.responses);
     const setTimer = clock.setTimer?.bind(clock) ?? setSystemTimer;
     this.unread = new UnreadResponses(this, setTimer);
     this.streams = new StreamedReads(this, setTimer, this.bytesMax(limits.chunks));

@@ -122,7 +122,7 @@ it.runIf(process.platform === 'linux')(
     }
     const accepted = seen.filter(({ created }) => created);
     expect(accepted.length).toBeGreaterThan(2_000);
-    expect(seen.at(-1)).toMatchObject({ refused: 1, error: { code: 8 } });
+    expect(seen.at(-1)).toMatchObject({ refused: 1, error: { code: 14 } });
     await Promise.all(Array.from({ length: 3 }, () => site.client.put('other', 'v'.repeat(1_400_000))));
     await site.client.put('k', 'value');
     await expect.poll(() => accepted.every(({ events, error }) => error || events), patience).toBe(true);

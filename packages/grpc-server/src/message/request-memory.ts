@@ -1,4 +1,4 @@
-import { type Account, type Holding, limits, type Sharing } from '@quorate/scheduler';
+import { type Account, type Budget, type Holding, limits, type Sharing } from '@quorate/scheduler';
 import { RpcError } from '../status/rpc-error.ts';
 import { StatusCode } from '../status/status-code.ts';
 import type { MessageMemory } from './receive-buffer.ts';
@@ -7,13 +7,13 @@ import type { MessageMemory } from './receive-buffer.ts';
 export class RequestMemory implements MessageMemory {
   readonly holding: Holding;
   readonly #streams: Holding;
-  readonly #sharing: Sharing;
+  readonly #allStreams: Budget;
   readonly #bytesMax: number;
 
   constructor(sharing: Sharing, account: Account) {
     this.holding = sharing.requests.holdingOf(account);
-    this.#streams = sharing.watchers.holdingOf(account);
-    this.#sharing = sharing;
+    this.#streams = sharing.openStreams.holdingOf(account);
+    this.#allStreams = sharing.openStreams;
     this.#bytesMax = sharing.bytesMax(limits.requestsOfClient);
   }
 
@@ -28,8 +28,11 @@ export class RequestMemory implements MessageMemory {
    * requests", and counts nothing, if there is no room.
    */
   addStream(bytes: number): void {
-    const hasRoom = this.#streams.bytes + bytes <= this.#bytesMax && this.#sharing.hasRoomForStream(bytes);
-    if (bytes > 0 && !hasRoom) throw tooManyRequests();
+    const roomBytes = Math.min(
+      this.#bytesMax - this.#streams.bytes,
+      this.#allStreams.bytesMax - this.#allStreams.bytes,
+    );
+    if (bytes > 0 && bytes > roomBytes) throw tooManyRequests();
     this.#streams.add(bytes);
   }
 

@@ -223,7 +223,7 @@ it('streams that stay open are refused at their limits, and take no room from re
   const sharing = new Sharing({ clock: systemClock, processBytes: 4 * 1024 * 1024 });
   await using _server = await start({ sharing });
   await using stack = new AsyncDisposableStack();
-  const clients = Array.from({ length: 7 }, () => stack.use(new RawClient()));
+  const clients = Array.from({ length: 5 }, () => stack.use(new RawClient()));
   const open = async ({ session }: RawClient) => {
     const stream = session.request({ ...grpcHeaders, ':path': '/test.Echo/Chat' }).on('error', () => {});
     stream.resume().write(frameMessage(Buffer.from('x')));
@@ -235,14 +235,14 @@ it('streams that stay open are refused at their limits, and take no room from re
     expect(new Set(statuses).difference(new Set([undefined]))).toEqual(new Set(['8']));
     accepted.push(statuses.filter((status) => status === undefined).length);
   }
-  // 4 % for each connection, and 20 % for all.
-  expect(accepted).toEqual([81, 81, 81, 81, 81, 4, 0]);
+  // 4 % for each connection, and 12 % for all.
+  expect(accepted).toEqual([81, 81, 81, 2, 0]);
   await using writer = new RawClient();
   const large = frameMessage(Buffer.alloc(150_000));
   expect((await writer.send({ ...grpcHeaders, ':path': '/test.Echo/Unary' }, large)).trailers['grpc-status']).toBe('0');
   expect(sharing.clients.drops).toBe(0);
   await stack.disposeAsync();
-  await expect.poll(() => sharing.watchers.bytes).toBe(0);
+  await expect.poll(() => sharing.openStreams.bytes).toBe(0);
 });
 
 it('many large requests at once on one connection are all served', async () => {

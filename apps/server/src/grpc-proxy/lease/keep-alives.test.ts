@@ -1,4 +1,5 @@
 import { hostRuntime } from '@quorate/client-core';
+import { RpcError, StatusCode } from '@quorate/grpc-server';
 import type { ReplyHandler } from '@quorate/grpc-server/client';
 import { LeaseKeepAliveResponse } from '@quorate/protocol';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -45,6 +46,15 @@ it('a renewal goes to the next member if one is silent', async () => {
   void new KeepAlives({ stream, runtime: hostRuntime } as unknown as Upstream).renew(5n, []).then(renewed);
   await vi.advanceTimersByTimeAsync(2_000);
   expect([renewed.mock.calls, silent.cancel.mock.calls.length]).toEqual([[[response]], 1]);
+});
+
+it('a renewal goes to the next member if one has no room for its stream', async () => {
+  const response = LeaseKeepAliveResponse.encode(LeaseKeepAliveResponse.create({ id: 5n, ttl: 5 }));
+  const full = new RpcError(StatusCode.ResourceExhausted, 'etcdserver: too many requests');
+  const stream = vi
+    .fn(async (_path: string, _caller: unknown, { message }: ReplyHandler) => ({ write: () => message(response) }))
+    .mockImplementationOnce(async (_path, _caller, { end }) => ({ write: () => end(full), cancel() {} }));
+  expect(await new KeepAlives({ stream, runtime: hostRuntime } as unknown as Upstream).renew(5n, [])).toBe(response);
 });
 
 it.each([

@@ -23,6 +23,9 @@ const silenceMsMax = 1_500;
 /** How many members are tried for a renewal, because the connection to the first may just have been lost. */
 const attemptsMax = 3;
 
+/** Another member may be up, or have room for another stream. */
+const passingCodes: ReadonlySet<StatusCode> = new Set([StatusCode.Unavailable, StatusCode.ResourceExhausted]);
+
 /** Renews the leases of all clients over shared streams. Renewals of a lease that wait together share a response. */
 export class KeepAlives {
   readonly #upstream: Upstream;
@@ -43,7 +46,7 @@ export class KeepAlives {
       try {
         return await this.#laneOf(id, headers, attempt).renew(id);
       } catch (error) {
-        const mayPass = isRpcError(error) && error.code === StatusCode.Unavailable;
+        const mayPass = isRpcError(error) && passingCodes.has(error.code);
         if (!mayPass || attempt === attemptsMax) throw error;
       }
     }

@@ -25,12 +25,13 @@ function rpcText(code: StatusCode, message: string): string {
 
 export const revokedReason: string = reasonOf(etcdError('permission-denied'));
 
-export const noMemory: RpcError = new RpcError(
-  StatusCode.ResourceExhausted,
-  'etcdserver: no memory for another watcher; cancel some, use another member, or give this one more memory',
-);
+const noMemoryText =
+  'etcdserver: no memory for another watcher; cancel some, use another member, or give this one more memory';
 
-export const noMemoryReason: string = rpcText(noMemory.code, noMemory.message);
+export const noMemoryReason: string = rpcText(StatusCode.ResourceExhausted, noMemoryText);
+
+/** Ends a stream. With this code, clients open another one for their other watchers, perhaps at another member. */
+export const noMemory: RpcError = new RpcError(StatusCode.Unavailable, noMemoryText);
 
 export const tooLargeReason: string = rpcText(
   StatusCode.ResourceExhausted,
