@@ -30,7 +30,7 @@ async function runCase(random: SeededRandom) {
     const options = { startRevision: 2 + random.below(60), prevKv: random.oneIn(8), withoutDeletes: random.oneIn(8) };
     return random.oneIn(4) ? ([`${start}/1`, '', options] as const) : ([start, `${start}~`, options] as const);
   });
-  for (const [id, watcher] of watchers.entries()) live.watch(id, ...watcher);
+  for (const [id, [key, end, options]] of watchers.entries()) live.watch(id, key, end, options);
   for (let step = 0; step < 80; step++) {
     const keys = new Set(Array.from({ length: 1 + random.below(3) }, () => `${prefix()}/${random.below(3)}`));
     const puts = [...keys].map((key) => put(key, `${step}`.repeat(random.below(random.oneIn(8) ? 400 : 5))));
@@ -40,7 +40,7 @@ async function runCase(random: SeededRandom) {
   // With so much other history, the index names the records.
   for (let step = 0; step < 300; step++) store.put(put('other'));
   await clock.advance(1_000);
-  for (const [id, watcher] of watchers.entries()) late.watch(id, ...watcher);
+  for (const [id, [key, end, options]] of watchers.entries()) late.watch(id, key, end, options);
   await clock.advance(1_000);
   store.put(put(`${prefix()}/1`, 'last'));
   await clock.advance(1_000);
