@@ -3,6 +3,7 @@ import { limits } from '@quorate/scheduler';
 import { keyTextOf } from '../history/record-reader.ts';
 import { stateOf } from '../state/store-state.ts';
 import type { Store } from '../store/store.ts';
+import type { EventPack } from './event-pack.ts';
 import { FanOut } from './fan-out.ts';
 import { findRecords, type Share } from './find-records.ts';
 import { Gathering } from './gathering.ts';
@@ -52,7 +53,8 @@ export class HistorySection {
   /** Set if all watchers are for single keys. */
   readonly #keys: KeyFilter | undefined;
   readonly #end: number;
-  readonly #isPlain: boolean;
+  /** For each watcher, if the records go straight to them. */
+  readonly #plainPacks: readonly (EventPack | undefined)[] | undefined;
   /** A watcher has as many events as fit into a response. */
   #isFull = false;
   /** For each watcher with events, the set that holds them. Complete once everything has been read. */
@@ -78,12 +80,12 @@ export class HistorySection {
     }
     this.#reader = new HistoryReader(store, clock, this.#fanOut, first);
     if (found !== undefined) this.#reader.readOnly(found.places, this.#end);
-    const shares = found?.shares;
-    this.#isPlain = shares !== undefined && isPlain(shares, bytesMax);
-    if (!this.#isPlain) return;
+    if (found?.shares === undefined || !isPlain(found.shares, bytesMax)) return;
     mark('records go straight to their watchers');
-    for (const { watcher, records, bytes } of shares ?? [])
-      if (records > 0) watcher.set?.expect(watcher, records, bytes);
+    // A watcher without records may be in the set of one that has some.
+    this.#plainPacks = found.shares.map(({ watcher, records, bytes }) =>
+      records === 0 ? undefined : watcher.set?.expect(watcher, records, bytes),
+    );
   }
 
   /** The last revision that was read completely. */
@@ -107,7 +109,7 @@ export class HistorySection {
   #readStep(): boolean {
     // Watchers get what was read before the compaction, and learn of it afterwards.
     if (!this.#reader.isWithinRevision && this.#reader.revision < this.#store.compactRevision) return false;
-    if (this.#isPlain) return this.#reader.stepToWatchers();
+    if (this.#plainPacks !== undefined) return this.#reader.stepToWatchers(this.#plainPacks);
     return this.#reader.step(
       (revision) => revision <= this.#end && !this.#isFull && !this.gathering.isFull,
       (recordKey, kv) => this.#add(recordKey, kv),

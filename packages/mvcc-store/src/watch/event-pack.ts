@@ -103,6 +103,7 @@ export class EventPack {
   #block: Uint8Array = noBlock;
   #used = 0;
   #tail: Tail | undefined;
+  #lastRevision = 0;
   #count = 0;
   #byteLength = 0;
   /** Bytes in its own blocks. */
@@ -129,7 +130,7 @@ export class EventPack {
     const size = sizeOf(event.isDelete, event.kv, previousBytes);
     const bytes = 1 + delimitedSize(size);
     const form = previousBytes === undefined ? 0 : 1;
-    let memory = this.#marks.at(-1)?.revision === event.revision ? 0 : this.#mark(event.revision);
+    let memory = this.#lastRevision === event.revision ? 0 : this.#mark(event.revision);
     if (overflow !== undefined && (overflow.previousBytes !== undefined || event.shared?.[form] === undefined)) {
       this.#tail ??= { held: overflow.held, sub: overflow.sub, byteLength: 0, largestBytes: 0 };
     }
@@ -158,11 +159,15 @@ export class EventPack {
     return memory;
   }
 
-  /** Like `add`, for an event that has no previous value, and is neither shared nor only measured. */
+  /**
+   * Like `add`, for events that have no previous value, and are neither shared nor only measured. They can be taken
+   * only all together.
+   */
   addPlain(revision: number, isDelete: boolean, kv: Uint8Array): void {
     const size = sizeOf(isDelete, kv, undefined);
     const bytes = 1 + delimitedSize(size);
-    if (this.#marks.at(-1)?.revision !== revision) this.#mark(revision);
+    if (this.#count === 0) this.#mark(revision);
+    this.#lastRevision = revision;
     this.#makeRoom(bytes);
     this.#used = write(this.#block, this.#used, size, isDelete, kv, undefined);
     this.#copiedBytes += bytes;
@@ -177,6 +182,7 @@ export class EventPack {
     if (first === undefined) return undefined;
     if (revision > first.revision) {
       const mark = this.#marks.find((candidate) => candidate.revision >= revision);
+      assert(mark !== undefined || revision > this.#lastRevision, 'plain events are taken all together');
       if (mark === undefined) return undefined;
       // A slow client is charged only for its own parts.
       this.#memory.disown();
@@ -196,7 +202,7 @@ export class EventPack {
     if (this.#used > 0) parts.push(this.#block.subarray(0, this.#used));
     if (offset === parts[0]?.length) parts.shift();
     else if (offset > 0) parts[0] = (parts[0] as Uint8Array).subarray(offset);
-    const { revision } = this.#marks.at(-1) as Mark;
+    const revision = this.#lastRevision;
     return new Delivery(this.#memory, parts, this.#count - count, this.#byteLength - byteLength, revision, this.#tail);
   }
 
@@ -225,6 +231,7 @@ export class EventPack {
 
   #mark(revision: number): number {
     const part = this.#parts.length;
+    this.#lastRevision = revision;
     this.#marks.push({ revision, part, offset: this.#used, count: this.#count, byteLength: this.#byteLength });
     return markBytes;
   }

@@ -25,8 +25,8 @@ export interface RecordPlace {
   readonly isTombstone: boolean;
   /** The size of the record, or of the key if it is a tombstone. */
   readonly bytes: number;
-  /** The first watcher that needs it. */
-  readonly watcher: Watcher;
+  /** The position of the first watcher that needs it. */
+  readonly watcherAt: number;
 }
 
 /** The records that the first of some watchers need, in order. */
@@ -79,7 +79,7 @@ export function findRecords(
         if (main < nextRevision) break;
         const isTombstone = entries.isTombstoneAt(entry, at);
         const size = isTombstone ? entries.key(entry).length : entries.valueBytesAt(entry, at);
-        places.push({ main, sub: entries.subAt(entry, at), isTombstone, bytes: size, watcher });
+        places.push({ main, sub: entries.subAt(entry, at), isTombstone, bytes: size, watcherAt: shares.length });
         bytes += size;
       }
       return workLeft >= 0;

@@ -5,9 +5,9 @@ import { encodeDeleted } from '../state/key-value.ts';
 import { type StoreState, stateOf } from '../state/store-state.ts';
 import { WorkSlice } from '../state/work-slice.ts';
 import type { Store } from '../store/store.ts';
+import type { EventPack } from './event-pack.ts';
 import type { RecordPlace } from './find-records.ts';
 import { type KeyAt, WatchEvent } from './watch-event.ts';
-import type { WatcherSet } from './watcher.ts';
 
 /** The work of one step, in records. It takes a few milliseconds. */
 export const watchStepRecords = knob('watchStepRecords', 4_000, 1);
@@ -186,10 +186,10 @@ export class HistoryReader {
   }
 
   /**
-   * Like `step`, for records that were named with `readOnly`, and are all wanted. Each goes straight to the set of its
+   * Like `step`, for records that were named with `readOnly`, and are all wanted. Each goes straight to the pack of its
    * watcher, which must be its only one, and want plain events.
    */
-  stepToWatchers(): boolean {
+  stepToWatchers(packs: readonly (EventPack | undefined)[]): boolean {
     assert(this.#only !== undefined, 'only found records name their watcher');
     const { places, last } = this.#only;
     const { slice } = this;
@@ -198,9 +198,9 @@ export class HistoryReader {
     slice.begin();
     while (places.length > leftMin) {
       const place = places.pop() as RecordPlace;
-      const { main, sub, isTombstone, watcher } = place;
+      const { main, sub, isTombstone, watcherAt } = place;
       const kv = isTombstone ? this.#deletionAt(place) : this.#state.readRecord(main, sub, place.bytes);
-      (watcher.set as WatcherSet).appendPlain(watcher, main, isTombstone, kv);
+      (packs[watcherAt] as EventPack).addPlain(main, isTombstone, kv);
       this.revision = main;
       this.sub = sub + 1;
       this.#spend(2, kv.length);

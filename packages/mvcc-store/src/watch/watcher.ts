@@ -1,4 +1,3 @@
-import { assert } from '@quorate/ports';
 import { isOpenEnd } from '@quorate/protocol';
 import type { WatcherOptions, WatchSink } from '@quorate/protocol/conventions';
 import { keyText } from '../tree-index/key-text.ts';
@@ -186,18 +185,12 @@ export class WatcherSet {
     return bytes;
   }
 
-  /** Announces the records that `appendPlain` will get for a watcher, and their size. */
-  expect(watcher: Watcher, records: number, bytes: number): void {
-    (this.#variantOf(watcher) as Variant).pack = new EventPack(records, bytes);
-  }
-
-  /** Like `append`, for an event that only this watcher needs. */
-  appendPlain(watcher: Watcher, revision: number, isDelete: boolean, kv: Uint8Array): void {
-    if (this.revisions.at(-1) !== revision) this.revisions.push(revision);
-    this.eventCount++;
-    const pack = this.#variantOf(watcher)?.pack;
-    assert(pack !== undefined, 'plain events are announced');
-    pack.addPlain(revision, isDelete, kv);
+  /** Announces records that only this watcher needs. Returns the pack that is to get them, in place of `append`. */
+  expect(watcher: Watcher, records: number, bytes: number): EventPack {
+    const pack = new EventPack(records, bytes);
+    (this.#variantOf(watcher) as Variant).pack = pack;
+    this.eventCount += records;
+    return pack;
   }
 
   /** Releases the events. */
@@ -216,8 +209,7 @@ export class WatcherSet {
   }
 
   #variantOf({ variant }: Watcher): Variant | undefined {
-    const first = this.#variants[0];
-    return first?.options === variant ? first : this.#variants.find(({ options }) => options === variant);
+    return this.#variants.find(({ options }) => options === variant);
   }
 }
 
