@@ -1,7 +1,7 @@
 import { type Http2Timer, systemClock } from '@quorate/http2';
 import { emptyBytes, FilterType, isOpenEnd, type WatchCreateRequest, type WatchRequest } from '@quorate/protocol';
 import type { PackedEvents, StreamedEvents, WatchSink, WatchSource } from '@quorate/protocol/conventions';
-import { type Holding, limits, type Place, type Slices } from '@quorate/scheduler';
+import { limits, type Place, type Slices } from '@quorate/scheduler';
 import { accountOf } from '../../rpc/account-of.ts';
 import type { StreamCall } from '../../rpc/call.ts';
 import type { StreamReceiver } from '../../rpc/method.ts';
@@ -25,6 +25,7 @@ import type { WatchBackend } from './watch-backend.ts';
 import type { WatchMeasures } from './watch-measures.ts';
 import { WatchOutput } from './watch-output.ts';
 import { type EventsEncoder, encodeWatchResponse, type WatchResponseHead } from './watch-response.ts';
+import { bytesOfWatcher, WatcherMemory } from './watcher-memory.ts';
 
 /** The id in responses that concern no single watcher, or a watcher that could not be created. */
 const noWatcher = -1n;
@@ -43,10 +44,6 @@ const checkedPerMs = 20_000;
 
 /** How long the end of a revoked watcher waits for the stream's others to be revoked too, in milliseconds. */
 const revocationMs = 500;
-
-/** What a watcher takes in all layers, in bytes, and what its stream takes. Its keys are there twice. */
-const watcherBytes = 1536;
-const streamBytes = 4096;
 
 /** The largest message that gRPC clients can receive, in bytes, less the other fields of a response. */
 const eventsBytesMax = 2 ** 31 - 1024;
@@ -70,7 +67,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
   readonly #member: MemberView;
   readonly #call: StreamCall;
   readonly #output: WatchOutput;
-  readonly #holding: Holding | undefined;
+  readonly #memory: WatcherMemory | undefined;
   readonly #source: WatchSource;
   readonly #permit: NonNullable<WatchBackend['permit']>;
   readonly #options: EtcdServiceOptions;
@@ -107,7 +104,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     this.#options = options;
     this.#events = events;
     this.#output = new WatchOutput(call, options.maxRequestBytes + GRPC_OVERHEAD_BYTES, options.clock ?? systemClock);
-    this.#holding = options.sharing?.watchers.holdingOf(accountOf(call));
+    this.#memory = options.sharing && new WatcherMemory(options.sharing, accountOf(call));
     this.#source = backend.open(this, call);
     this.#permit = (range, caller) => backend.permit?.(range, caller);
     this.#progress = new ProgressTimer(options, () => this.#notifyProgress());
@@ -118,7 +115,7 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
       this.#progress.stop();
       this.#source.close();
       this.#output.close();
-      this.#holding?.release();
+      this.#memory?.close();
     });
   }
 
@@ -303,12 +300,12 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     // The call may have ended during the permission check.
     if (this.#call.ended) return;
     const { key, rangeEnd, startRevision, filters, prevKv, progressNotify, fragment } = request;
-    const bytes = watcherBytes + 2 * (key.length + rangeEnd.length);
-    const reason = this.#reasonAgainst(request) ?? this.#charge(bytes);
+    const bytes = bytesOfWatcher(key, rangeEnd);
+    const reason = this.#reasonAgainst(request) ?? (this.#memory?.add(bytes) === false ? noMemoryReason : undefined);
     if (reason !== undefined) {
       this.#refuse(reason);
       // Streams that never got a watcher would take the room of those that renew leases.
-      if (reason === noMemoryReason && this.#holding?.bytes === 0) this.#call.fail(noMemory);
+      if (reason === noMemoryReason && this.#memory?.isUnused) this.#call.fail(noMemory);
       return;
     }
     // The charge may have ended it.
@@ -341,17 +338,9 @@ export class WatchStream implements StreamReceiver<WatchRequest>, WatchSink {
     return undefined;
   }
 
-  /** Counts the memory of a new watcher, or returns why there is none. */
-  #charge(ownBytes: number): string | undefined {
-    const bytes = ownBytes + (this.#holding?.bytes === 0 ? streamBytes : 0);
-    if (this.#options.sharing?.hasRoomForWatcher(bytes) === false) return noMemoryReason;
-    this.#holding?.add(bytes);
-    return undefined;
-  }
-
   /** Returns false if there is no such watcher. */
   #forget(watchId: bigint): boolean {
-    this.#holding?.add(-(this.#watchers.get(watchId)?.bytes ?? 0));
+    this.#memory?.remove(this.#watchers.get(watchId)?.bytes ?? 0);
     return this.#watchers.delete(watchId);
   }
 
