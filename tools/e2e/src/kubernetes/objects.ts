@@ -17,9 +17,9 @@ import { parse, parseAllDocuments } from 'yaml';
 import { Authority, clientCertificates, secured } from '../cluster/certificates.ts';
 import { Cluster } from '../process/cluster.ts';
 import { say } from '../process/say.ts';
+import { eventually } from '../scenarios/suite/gateway.ts';
 import { compareEdits } from './compare-edits.ts';
 import { ControlPlane } from './control-plane.ts';
-import { eventually } from './eventually.ts';
 
 const [programs = '', work = '', recording] = process.argv.slice(2);
 const manifests = join(import.meta.dirname, 'one-of-each-kind.yaml');
@@ -121,7 +121,7 @@ try {
     spec: { size: 1, replicas: 1, html: '<b> & "quotes"', ratio: 0.25 },
   };
   // The API server's admission learns of a new kind some seconds after it is established.
-  await eventually(() => plane.apply(thing));
+  await eventually('custom resource', () => plane.apply(thing), 120_000, 500);
   const oneOfEach = new Map<string, string>();
   for await (const { key: storedKey, value } of client.kv.scan(prefix('/registry/'))) {
     const metadata = isKubernetesObject(value) ? metadataOf(value) : undefined;

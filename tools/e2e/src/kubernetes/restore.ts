@@ -14,9 +14,11 @@ import { Authority, secured } from '../cluster/certificates.ts';
 import { MemberProcess } from '../process/member-process.ts';
 import { say } from '../process/say.ts';
 import { inRepository } from '../programs/repository.ts';
+import { eventually } from '../scenarios/suite/gateway.ts';
 import { ControlPlane } from './control-plane.ts';
-import { eventually } from './eventually.ts';
 import { Informer } from './informer.ts';
+
+const patience = [120_000, 500] as const;
 
 const [programs = '', work = ''] = process.argv.slice(2);
 const folder = join(work, 'restore');
@@ -42,7 +44,8 @@ function etcdctl(...words: readonly string[]): Promise<unknown> {
 async function story(name: string, restore: () => Promise<void>): Promise<void> {
   const configMap = (verb: string, which: string) => plane.kubectl(verb, 'configmap', `${name}-${which}`, '-n', 'shop');
   const known = () => [...informer.objects.keys()].flatMap((key) => key.split(`shop/${name}-`).slice(1)).sort();
-  const expectKnown = (...wanted: string[]) => eventually(async () => assert.deepEqual(known(), wanted));
+  const expectKnown = (...wanted: string[]) =>
+    eventually('such objects in the informer', () => assert.deepEqual(known(), wanted), ...patience);
   await configMap('create', 'saved');
   await etcdctl('snapshot', 'save', 'snapshot.db');
   await configMap('delete', 'saved');
@@ -65,7 +68,11 @@ try {
   });
   for (const member of [second, third]) {
     // A member counts as connected after five seconds.
-    await eventually(() => etcdctl('member', 'add', member.name, `--peer-urls=${member.peerUrl}`));
+    await eventually(
+      'added member',
+      () => etcdctl('member', 'add', member.name, `--peer-urls=${member.peerUrl}`),
+      ...patience,
+    );
     member.start(members.slice(0, members.indexOf(member) + 1), 'existing');
     await member.ready();
   }
