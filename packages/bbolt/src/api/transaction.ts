@@ -31,9 +31,10 @@ export interface ReadTransaction extends Disposable {
   /**
    * All entries of a top-level bucket that has no nested buckets, in order, several leaves at a time. Use it to read
    * everything once: it reads far ahead and bypasses the cache. Yields nothing if the bucket does not exist. Leaves,
-   * and views of them, are valid until the next ones are requested. With `from`, it begins with the leaf where that key
-   * belongs. From the `'end'`, the leaves come in descending order. With `endsSoon`, it reads ahead only in
-   * proportion to what it has yielded. Scans with the same `owner` read into the same memory, so they must not overlap.
+   * and views of them, are valid until the next ones are requested or the loop is left. With `from`, it begins with the
+   * leaf where that key belongs. From the `'end'`, the leaves come in descending order. With `endsSoon`, it reads ahead
+   * only in proportion to what it has yielded. Scans with the same `owner` read into the same memory, so they must not
+   * overlap.
    */
   scan(
     bucket: BucketName,

@@ -12,7 +12,7 @@ const pageOverheadBytes = 500;
  * recent values itself. Without this separate limit they would fill the whole cache and keep the garbage collector
  * busy.
  */
-const unreadBytesMax = 4 * 1024 * 1024;
+const unreadBytesMax = 1024 * 1024;
 
 /** Pages up to this many bytes are first read into a buffer that is used again. */
 const scratchBytes = 1024 * 1024;
@@ -65,7 +65,7 @@ export interface PageSource {
 /**
  * The pages in memory, by id. For a database in a file, pages that have been written are evicted when the cache exceeds
  * `bytesMax`, by the clock algorithm: a page accessed since the hand last passed is kept for another round. Pages that
- * were written but not read since are evicted earlier, once 4 MiB have been written after them. For a database in
+ * were written but not read since are evicted earlier, once 1 MiB has been written after them. For a database in
  * memory nothing is evicted.
  */
 export class PageCache implements PageSource {

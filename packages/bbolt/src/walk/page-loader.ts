@@ -2,7 +2,7 @@ import { Gate } from '@quorate/scheduler';
 import { Page, type PageReference } from '../pages/page.ts';
 import type { PageCache } from '../pages/page-cache.ts';
 import type { Reader } from '../transaction/reader.ts';
-import { gapPagesMax, PageReader } from './page-reader.ts';
+import { gapPagesMax, PageReader, ReadMemory } from './page-reader.ts';
 import { TransientPages } from './transient-pages.ts';
 
 /**
@@ -156,7 +156,8 @@ async function load(
   wanted: readonly PageReference[],
   allowance: { bytes: number },
 ): Promise<void> {
-  const pages = await new PageReader(store.cache, store.file, meta.highWater).fetch(wanted, allowance);
+  using memory = new ReadMemory();
+  const pages = await new PageReader(store.cache, store.file, meta.highWater, false, memory).fetch(wanted, allowance);
   for (const page of pages) {
     // Somebody else may have read it meanwhile.
     if (page instanceof Page && store.cache.peek(page.id) === undefined) {

@@ -1,4 +1,4 @@
-import { type DiskFile, knob } from '@quorate/ports';
+import { allocateOwned, type DiskFile, free, knob, type OwnedBytes } from '@quorate/ports';
 import { DatabaseError } from '../database-error.ts';
 import { branchFlag } from '../format/layout.ts';
 import { endsWithin, Page, type PageReference, pageLength } from '../pages/page.ts';
@@ -31,41 +31,47 @@ interface Read {
 
 /**
  * Reuses the memory of earlier reads. With new allocations for a whole database, garbage collection would cost more
- * than reading, since it runs after every few dozen megabytes.
+ * than reading, since it runs after every few dozen megabytes. Disposing of it frees all that was read into it, so no
+ * fetch may be under way.
  */
 export class ReadMemory {
-  readonly #free: ArrayBuffer[] = [];
+  readonly #unused: OwnedBytes[] = [];
   /** Blocks of the latest fetch with leaves, which are still in use during the next one. */
-  #previous: ArrayBuffer[] = [];
-  #earlier: ArrayBuffer[] = [];
-  #current: ArrayBuffer[] = [];
+  #previous: OwnedBytes[] = [];
+  #earlier: OwnedBytes[] = [];
+  #current: OwnedBytes[] = [];
   #usedBytes = 0;
 
   beginFetch(): void {
-    this.#free.push(...this.#earlier.splice(0));
+    this.#unused.push(...this.#earlier.splice(0));
   }
 
   take(bytes: number): Uint8Array<ArrayBuffer> {
     let block = this.#current.at(-1);
     if (block === undefined || this.#usedBytes + bytes > block.byteLength) {
       // If no block is large enough, a new one replaces one that is too small.
-      const [free] = this.#free.splice(
-        this.#free.findLastIndex(({ byteLength }) => byteLength >= bytes),
+      const [unused] = this.#unused.splice(
+        this.#unused.findLastIndex(({ byteLength }) => byteLength >= bytes),
         1,
       );
       const blockBytes = Math.ceil(bytes / blockBytesMin) * blockBytesMin;
-      block = free && free.byteLength >= bytes ? free : Buffer.allocUnsafeSlow(blockBytes).buffer;
+      block = unused && unused.byteLength >= bytes ? unused : allocateOwned(blockBytes);
+      if (unused && unused !== block) free(unused);
       this.#current.push(block);
       this.#usedBytes = 0;
     }
     this.#usedBytes += bytes;
-    return new Uint8Array(block, this.#usedBytes - bytes, bytes);
+    return new Uint8Array(block.buffer, this.#usedBytes - bytes, bytes);
   }
 
   endFetch(hasLeaves: boolean): void {
     if (hasLeaves) [this.#earlier, this.#previous] = [this.#previous, this.#current];
-    else this.#free.push(...this.#current);
+    else this.#unused.push(...this.#current);
     this.#current = [];
+  }
+
+  [Symbol.dispose](): void {
+    for (const blocks of [this.#unused, this.#earlier, this.#previous, this.#current]) blocks.splice(0).forEach(free);
   }
 }
 

@@ -1,3 +1,4 @@
+import { ownedTotals } from '@quorate/ports';
 import { SimulatedDisk } from '@quorate/ports/simulated';
 import { expect, it } from 'vitest';
 import type { Leaf, ReadTransaction } from '../api/transaction.ts';
@@ -161,4 +162,18 @@ it('a scan that ends soon reads little more than it needs, and can still go on t
   expect(Math.max(...batches.slice(0, 3))).toBeLessThan(12);
   expect(Math.max(...batches)).toBeGreaterThan(40);
   expect(last).toBe(`${key(39_999)}`);
+});
+
+it.each([1, 3, Number.POSITIVE_INFINITY])('a scan that ends after %d batches frees its memory', async (batches) => {
+  const database = await Database.open({ disk: new SimulatedDisk(), path: '/db', cacheBytes: 100_000 });
+  await fill(database, 20_000);
+  const before = { ...ownedTotals };
+  {
+    using reader = database.beginRead();
+    let count = 0;
+    for await (const _leaves of reader.scan('all', undefined, true)) if (++count === batches) break;
+  }
+  expect(ownedTotals.ownedBytes).toBeGreaterThan(before.ownedBytes);
+  expect(ownedTotals.freedBytes - before.freedBytes).toBe(ownedTotals.ownedBytes - before.ownedBytes);
+  await database.close();
 });

@@ -19,10 +19,10 @@ export async function* scanLeaves(
   root: Page,
   start?: Uint8Array | 'end',
   endsSoon = false,
-  owner: object = {},
+  owner?: object,
 ): AsyncGenerator<readonly Page[]> {
-  const memory = memoryByOwner.get(owner) ?? new ReadMemory();
-  memoryByOwner.set(owner, memory);
+  using own = new ReadMemory();
+  const memory = owner ? memoryByOwner.getOrInsertComputed(owner, () => new ReadMemory()) : own;
   const reader = new PageReader(store.cache, store.file, highWater, false, memory);
   if (endsSoon) reader.batchPages = firstBatchPages;
   if (root.isLeaf) yield [root];

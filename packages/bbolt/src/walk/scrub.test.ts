@@ -1,5 +1,6 @@
+import { ownedTotals } from '@quorate/ports';
 import { SimulatedDisk } from '@quorate/ports/simulated';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { Database } from '../database.ts';
 
 const pageSize = 1024;
@@ -70,12 +71,12 @@ it('keeps no page from being reused between its steps, and follows a tree that c
   await db.close();
 });
 
-it('reads all its steps into the same memory', async () => {
+it('has freed the memory of each step when it pauses', async () => {
   const db = await filled(new SimulatedDisk());
-  using allocate = vi.spyOn(Buffer, 'allocUnsafeSlow');
-  const counts: number[] = [];
-  for await (const _bytes of db.scrub()) counts.push(allocate.mock.calls.length);
-  expect(counts.length).toBeGreaterThan(5);
-  expect(counts.at(-1)).toBeLessThan(5);
+  const before = { ...ownedTotals };
+  for await (const _bytes of db.scrub()) {
+    expect(ownedTotals.freedBytes - before.freedBytes).toBe(ownedTotals.ownedBytes - before.ownedBytes);
+  }
+  expect(ownedTotals.ownedBytes - before.ownedBytes).toBeGreaterThan(db.sizeBytes());
   await db.close();
 });

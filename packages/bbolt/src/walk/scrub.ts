@@ -12,11 +12,8 @@ import { PageReader, ReadMemory } from './page-reader.ts';
 /** Leaves that one step reads at most. Each step also reads the few pages above them. */
 const scrubbedLeaves = knob('scrubbedLeaves', 64, 1);
 
-/**
- * A step that has read more bytes than this, because of large values, does not leave its memory to the next. A small
- * member cannot spare it for hours. Large leaves also make a step read fewer.
- */
-const stepBytesMax = 1024 * 1024;
+/** It reads fewer if they are large: about this many bytes. */
+const stepBytes = 512 * 1024;
 
 const first = new Uint8Array(0);
 
@@ -26,16 +23,12 @@ const first = new Uint8Array(0);
  * buckets are left out. Throws `corrupt` or the disk's error.
  */
 export async function* scrub(beginReader: () => Reader, options: ScrubOptions): AsyncGenerator<number, void> {
-  let memory = new ReadMemory();
-
   async function inStep<Result>(work: (step: Step) => Promise<Result>, mayRepeat = true): Promise<Result> {
     try {
       using reader = beginReader();
       await reader.store.flushed();
-      const step = new Step(reader, memory);
-      const result = await work(step);
-      if (step.bytes > stepBytesMax) memory = new ReadMemory();
-      return result;
+      using memory = new ReadMemory();
+      return await work(new Step(reader, memory));
     } catch (error) {
       const isOfDisk = error instanceof DiskError || (error instanceof DatabaseError && error.code === 'corrupt');
       if (!isOfDisk || !mayRepeat || !options.beforeRepeat) throw error;
@@ -115,7 +108,7 @@ class Step {
       const branch = page;
       const index = branch.childIndexFor(key);
       page = (await this.#read([branch.childReference(index)]))[0] as Page;
-      const fitting = Math.ceil(stepBytesMax / 2 / page.bytes.length);
+      const fitting = Math.ceil(stepBytes / page.bytes.length);
       const moreCount = page.isLeaf ? Math.min(count, fitting, branch.count - index) - 1 : 0;
       const more = Array.from({ length: moreCount }, (_, at) => branch.childReference(index + 1 + at));
       const pages = [page, ...(moreCount > 0 ? await this.#read(more) : [])];
