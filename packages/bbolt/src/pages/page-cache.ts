@@ -2,6 +2,7 @@ import { assert, type DiskFile } from '@quorate/ports';
 import { DatabaseError, damagedFile } from '../database-error.ts';
 import { endsWithin, Page, pageLength } from './page.ts';
 import { memoryOf, PageAllocator, type PageMemory, releaseUnseen } from './page-memory.ts';
+import { PageQueue } from './page-queue.ts';
 import { SpanGuess } from './span-guess.ts';
 
 /** Memory overhead per page in bytes, for the objects around its content. */
@@ -13,6 +14,9 @@ const pageOverheadBytes = 500;
  * busy.
  */
 const unreadBytesMax = 1024 * 1024;
+
+/** The same for pages that were fetched for a transient read. */
+export const fetchedBytesMax: number = 4 * 1024 * 1024;
 
 /** Pages up to this many bytes are first read into a buffer that is used again. */
 const scratchBytes = 1024 * 1024;
@@ -92,10 +96,8 @@ export class PageCache implements PageSource {
   #hand = 0;
   /** The size of the buffers that hold them. */
   #evictableBytes = 0;
-  /** Written pages in the order of their writes, from index `#oldestUnread` on. */
-  #unread: (Page | undefined)[] = [];
-  #oldestUnread = 0;
-  #unreadBytes = 0;
+  readonly #written = new PageQueue(unreadBytesMax, (page) => this.#dropIfUnread(page));
+  readonly #fetched = new PageQueue(fetchedBytesMax, (page) => this.#dropIfUnread(page));
   #scratch: Scratch | undefined;
   #scanScratch: Scratch | undefined;
   /** The ids of leaves that were read but not cached, each at its remainder. */
@@ -179,9 +181,7 @@ export class PageCache implements PageSource {
     page.unwritten = false;
     if (page.dropped) return;
     this.#makeEvictable(page);
-    this.#unread.push(page);
-    this.#unreadBytes += page.bytes.length;
-    while (this.#unreadBytes > unreadBytesMax) this.#dropOldestUnread();
+    this.#written.push(page);
   }
 
   /** Adds a page that was read from the file. */
@@ -192,8 +192,8 @@ export class PageCache implements PageSource {
 
   /** Adds a page from the file that is evicted soon, unless somebody uses it for more than a transient read. */
   addUnread(page: Page): void {
-    this.#insert(page);
-    this.written(page);
+    this.add(page);
+    this.#fetched.push(page);
   }
 
   /** Removes a page that has become free. */
@@ -206,17 +206,10 @@ export class PageCache implements PageSource {
     }
   }
 
-  #dropOldestUnread(): void {
-    const page = this.#unread[this.#oldestUnread] as Page;
-    this.#unread[this.#oldestUnread++] = undefined;
-    this.#unreadBytes -= page.bytes.length;
+  #dropIfUnread(page: Page): void {
     if (!page.dropped && !(page.referenced && page.seen)) this.#remove(page);
     // Also if it has been evicted before, because large commits take all of the cache.
     if (!page.seen) releaseUnseen(page.memory);
-    if (this.#oldestUnread * 2 > this.#unread.length) {
-      this.#unread = this.#unread.slice(this.#oldestUnread);
-      this.#oldestUnread = 0;
-    }
   }
 
   #insert(page: Page): void {

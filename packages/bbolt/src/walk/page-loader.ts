@@ -1,7 +1,8 @@
 import { Gate } from '@quorate/scheduler';
 import { Page, type PageReference } from '../pages/page.ts';
-import type { PageCache } from '../pages/page-cache.ts';
+import { fetchedBytesMax, type PageCache } from '../pages/page-cache.ts';
 import type { Reader } from '../transaction/reader.ts';
+import { allEnded } from './all-ended.ts';
 import { gapPagesMax, PageReader, ReadMemory } from './page-reader.ts';
 import { TransientPages } from './transient-pages.ts';
 
@@ -15,7 +16,7 @@ const readsMax = 64;
 const readPagesMax = 64;
 
 /** Bytes of large pages that one fetch loads. More might push each other out of the cache before they are used. */
-const largeBytesMax = 4 * 1024 * 1024;
+const largeBytesMax = fetchedBytesMax;
 
 /** Bytes of one read ahead. A write to the log may have to wait for it. */
 const readAheadBytes = 2 * 1024 * 1024;
@@ -103,7 +104,7 @@ export class PageLoader {
     }
     for (let from = 0; from < groups.length; from += readsMax) {
       using _place = await this.#gate.enter(options.account);
-      await Promise.all(groups.slice(from, from + readsMax).map((group) => load(reader, group, allowance)));
+      await allEnded(groups.slice(from, from + readsMax).map((group) => load(reader, group, allowance)));
     }
   }
 }

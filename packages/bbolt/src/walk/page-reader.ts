@@ -3,6 +3,7 @@ import { DatabaseError } from '../database-error.ts';
 import { branchFlag } from '../format/layout.ts';
 import { endsWithin, Page, type PageReference, pageLength } from '../pages/page.ts';
 import type { PageCache } from '../pages/page-cache.ts';
+import { allEnded } from './all-ended.ts';
 
 /** Bytes per read: few enough that several threads share a fetch. */
 const readBytesMax = 1024 * 1024;
@@ -191,8 +192,7 @@ export class PageReader {
       for (const item of rest) await read(item);
     };
     const readers = Math.min(items.length, this.#file?.isSlow ? slowReadsMax : readsMax);
-    const results = await Promise.allSettled(Array.from({ length: readers }, readRest));
-    for (const result of results) if (result.status === 'rejected') throw result.reason;
+    await allEnded(Array.from({ length: readers }, readRest));
   }
 
   /** Returns fewer bytes if the file ends earlier. */

@@ -1,6 +1,7 @@
 import { endsWithin, Page, type PageReference, pageLength } from '../pages/page.ts';
 import { guessBytesMax } from '../pages/span-guess.ts';
 import type { Reader } from '../transaction/reader.ts';
+import { allEnded } from './all-ended.ts';
 
 /** Reads under way at once: enough to keep Node's thread pool busy, and few for the log to wait behind. */
 const readsMax = 8;
@@ -24,9 +25,7 @@ export class TransientPages {
           await this.#loadOne(reader, page, new Uint8Array(buffer, 0, guess.span * pageSize), allowance);
       }
     };
-    // All reads must have ended before their buffers are used again.
-    const results = await Promise.allSettled(Array.from({ length: Math.min(readsMax, wanted.length) }, loadRest));
-    for (const result of results) if (result.status === 'rejected') throw result.reason;
+    await allEnded(Array.from({ length: Math.min(readsMax, wanted.length) }, loadRest));
   }
 
   async #loadOne(
