@@ -28,10 +28,7 @@ export class RequestMemory implements MessageMemory {
    * requests", and counts nothing, if there is no room.
    */
   addStream(bytes: number): void {
-    const roomBytes = Math.min(
-      this.#bytesMax - this.#streams.bytes,
-      this.#allStreams.bytesMax - this.#allStreams.bytes,
-    );
+    const roomBytes = Math.min(this.#bytesMax - this.#streams.bytes, this.#allStreams.freeBytes);
     if (bytes > 0 && bytes > roomBytes) throw tooManyRequests();
     this.#streams.add(bytes);
   }

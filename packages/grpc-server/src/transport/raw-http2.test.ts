@@ -245,6 +245,16 @@ it('streams that stay open are refused at their limits, and take no room from re
   await expect.poll(() => sharing.openStreams.bytes).toBe(0);
 });
 
+it('a stream is refused if the memory of all clients is full, and nobody is disconnected for it', async () => {
+  const sharing = new Sharing({ clock: systemClock, processBytes: 4 * 1024 * 1024 });
+  await using _server = await start({ sharing });
+  await using client = new RawClient();
+  sharing.responses.bytesMax = 1024;
+  const response = await client.send({ ...grpcHeaders, ':path': '/test.Echo/Chat' }, frameMessage(Buffer.from('x')));
+  expect(response.headers['grpc-status']).toBe('8');
+  expect(sharing.clients.drops).toBe(0);
+});
+
 it('many large requests at once on one connection are all served', async () => {
   await using _server = await start();
   await using client = new RawClient();
