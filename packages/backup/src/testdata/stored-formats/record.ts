@@ -20,7 +20,7 @@ const load = (name: string, file = 'index') => import(resolve(clone, `packages/$
 const { BackupWriter, DatabaseSource, EncryptionKey, FolderTarget, restoreBackup } = await load('backup');
 const { clusterId, compressionNow: compression } = await load('backup', 'testdata/small-cluster');
 const { TestCluster } = await load('member', 'testdata/test-cluster');
-const { SeededRandom, SimulatedDisk } = await load('simulated-ports');
+const { SeededRandom, SimulatedDisk } = await load('ports', 'simulated-index');
 const { silentLogger: logger } = await load('ports');
 const { Database } = await load('bbolt');
 const protocol = await load('protocol');

@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Cluster } from '../../../../../tools/e2e/src/process/cluster.ts';
 import { packDirectory } from './packed-directory.ts';
 import type { StoredCluster } from './stored-cluster.ts';
 
-// Records the data directories of three members for `stored-formats.test.ts`. Two of them are killed while they write;
-// the third one was killed earlier and is so far behind that the others have dropped the log entries that it lacks.
+// Records the data directories of three restored members for `stored-formats.test.ts`. Two of them are killed while they
+// write; the third one was killed earlier and is so far behind that the others have dropped the entries that it lacks.
 //
 //   node --conditions=@quorate/source record.ts FORMAT CLONE
 //
@@ -29,6 +29,8 @@ for (const { name, dataDir } of members) {
 
 async function record(): Promise<StoredCluster> {
   await untilDone('kv/put', { key: text('first'), value: text('1') });
+  await restoreAll();
+  await untilDone('kv/put', { key: text('second'), value: text('2') });
   const leases = ['1001', '1002'];
   for (const ID of leases) await ask('lease/grant', { ID, TTL: '100000000' });
   await ask('kv/put', { key: text('leased'), value: text('1'), lease: leases[0] });
@@ -71,6 +73,20 @@ async function record(): Promise<StoredCluster> {
       return { id, name, peerUrls: peerURLs, clientUrls: clientURLs };
     }),
   };
+}
+
+/** A restored member stores its origin, and has the entry that raises the revision in its log. */
+async function restoreAll(): Promise<void> {
+  const run = (...words: string[]) => execFileSync(resolve(clone as string, 'bin/quoratectl'), words);
+  const file = join(members[0]?.folder as string, 'snapshot.db');
+  run(`--endpoints=${cluster.endpoints[0]}`, 'snapshot', 'save', file);
+  await Promise.all(members.map((member) => member.stop()));
+  for (const { name, dataDir } of members) {
+    run('snapshot', 'restore', file, `--member=${name}`, `--data-dir=${dataDir}`);
+    rmSync(join(dataDir, 'member.before-restore-1'), { recursive: true });
+  }
+  for (const member of members) member.restart();
+  await Promise.all(members.map((member) => member.ready()));
 }
 
 /** Puts fifty keys in turn. */
