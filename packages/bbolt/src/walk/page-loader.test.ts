@@ -29,12 +29,14 @@ it('megabytes of leaves that were fetched for transient reads are still there', 
 });
 
 it('a fetch keeps its transaction until all reads have ended, although one has failed', async () => {
-  const { database, file, keys } = await coldDatabase(3);
+  const { database, file, keys } = await coldDatabase(50);
   // This loads the branches.
-  await database.fetch('key', { keys: keys.slice(0, 1) });
+  await database.fetch('key', { keys: [keyAt(500), keyAt(999)] });
+  await database.fetch('key', { keys: [keyAt(200), keyAt(700)] });
   const slowRead = Promise.withResolvers<number>();
-  const read = vi.spyOn(file, 'read').mockRejectedValueOnce(new DiskError('io', '/db', 'cannot read'));
-  read.mockReturnValueOnce(slowRead.promise);
+  vi.spyOn(file, 'read').mockImplementation((_, position) =>
+    position < 5e6 ? Promise.reject(new DiskError('io', '/db', 'cannot read')) : slowRead.promise,
+  );
   const fetching = database.fetch('key', { keys });
   expect(await Promise.race([fetching, setImmediate('waiting')])).toBe('waiting');
   slowRead.resolve(0);
