@@ -96,3 +96,20 @@ it('a received database keeps its own index while its leases are read', async ()
   expect(inside.index).toBe(copy.index);
   await cluster.finish(state.backend.forceCommit());
 });
+
+it('leases have their keys, by which permissions are checked, while a received database is being indexed', async () => {
+  const cluster = await TestCluster.started(1);
+  const [only] = cluster.members as [TestMember];
+  const { state } = only.member;
+  await only.grant(7n, 1000);
+  await only.put('secret', '1', 7n);
+  await save((await cluster.finish(state.copy())).database, only.disk, '/data/received');
+  const restore = state.store.restore.bind(state.store);
+  let keysMeanwhile: number | undefined;
+  vi.spyOn(state.store, 'restore').mockImplementation((...given) => {
+    keysMeanwhile = state.lessor.keyCount(7n);
+    return restore(...given);
+  });
+  await cluster.finish(state.replace(path, () => only.disk.rename('/data/received', path)));
+  expect([keysMeanwhile, state.lessor.keyCount(7n), state.lessor.leaseOf('secret')]).toEqual([1, 1, 7n]);
+});

@@ -313,7 +313,8 @@ export class MemberState {
       restored.restore(opened);
       // A commit meanwhile would give it the index of the old database.
       const allowCommits = opened.beginChange();
-      return [opened, await Lessor.read(opened, this.lessor.minTtlSeconds, this.store.sharing), allowCommits] as const;
+      const leases = await Lessor.read(opened, this.lessor.minTtlSeconds, this.store.sharing, keys.leasedKeys());
+      return [opened, leases, allowCommits] as const;
     });
     this.#replacedIndex = this.consistentIndex.index;
     Object.assign(this.consistentIndex, { index: restored.index, term: restored.term, confState: restored.confState });

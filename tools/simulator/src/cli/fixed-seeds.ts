@@ -78,6 +78,7 @@ export const fixedSeeds: readonly RunOptions[] = [
   ...runs([7000163, 7021265, 7041756, 7050883, 9000685, 9010229, 9031201, 9061056, 9080493, 9090650]),
   ...runs([9101721, 9110240, 9130660, 9140212, 9150337, 9201885, 9210978, 9220327, 9250180, 9261245]),
   ...runs([9271119, 9281446, 9282055, 12200019, 12300138, 13301107, 820049]),
+  ...runs([850173, 850317, 850589, 850600]),
   ...[9300301, 9301039, 9302151, 9303047, 9304148].map((seed) => ({ seed, ...changingWriters })),
   // These reach their marks whichever course they take.
   ...drills('recoveryDrill', recoveryDrills, { autoReplace: 0, diskLosses: 0 }),

@@ -4,7 +4,7 @@ import { LeaseRecord } from '@quorate/protocol';
 import type { Computation } from '@quorate/scheduler';
 import type { KeyChecks } from './key-checks.ts';
 import { leaseSliceItems } from './sort-slices.ts';
-import type { SortedKeys } from './sorted-keys.ts';
+import { SortedKeys } from './sorted-keys.ts';
 
 /** etcd stores a TTL raised to its own minimum, which is at most this: 1.5 times the longest election timeout. */
 const minTtlSecondsMax = 75;
@@ -122,4 +122,17 @@ export function* readLeases(backend: Backend, minTtlSeconds: number): Computatio
     cursor.seek(key);
   }
   return { byId, digest };
+}
+
+/** Gives leases their keys before they are in use. */
+export function* addKeys({ byId }: LeaseTable, leasedKeys: Iterable<[key: string, lease: bigint]>): Computation<void> {
+  let count = 0;
+  for (const [key, id] of leasedKeys) {
+    const lease = byId.get(id);
+    if (lease !== undefined) {
+      lease.keys ??= new SortedKeys();
+      lease.keys.add(key);
+    }
+    if (++count % leaseSliceItems.max === 0) yield;
+  }
 }

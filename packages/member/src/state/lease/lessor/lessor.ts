@@ -14,7 +14,16 @@ import { Checkpoints } from './checkpoints.ts';
 import { deadlineSpreader, Expiry } from './expiry.ts';
 import { bytesOf, encodingOf } from './key-bytes.ts';
 import { KeyChecks, type RangeCheck } from './key-checks.ts';
-import { deleteLease, Lease, type LeaseTable, readLeases, type StoredLeases, saveLease, type Term } from './lease.ts';
+import {
+  addKeys,
+  deleteLease,
+  Lease,
+  type LeaseTable,
+  readLeases,
+  type StoredLeases,
+  saveLease,
+  type Term,
+} from './lease.ts';
 import type { Checkpoint, LeaseInfo, LessorOptions } from './lessor-options.ts';
 import { leaseSliceItems, sortSlices } from './sort-slices.ts';
 import { type KeyChunk, SortedKeys } from './sorted-keys.ts';
@@ -54,9 +63,20 @@ export class Lessor implements LeaseKeeper {
   #term: Term | undefined;
   #digest: number;
 
-  /** Reads the leases of a database in slices, for the constructor or `restore`. */
-  static read(backend: Backend, minTtlSeconds: number, sharing: Sharing): Promise<StoredLeases> {
-    return sharing.turns.pace().run(readLeases(backend, minTtlSeconds));
+  /**
+   * Reads the leases of a database in slices, for the constructor or `restore`. A member that serves meanwhile must
+   * pass the database's `leasedKeys`, because permissions are checked by a lease's keys from the moment of the switch.
+   */
+  static async read(
+    backend: Backend,
+    minTtlSeconds: number,
+    sharing: Sharing,
+    leasedKeys?: Iterable<[key: string, lease: bigint]>,
+  ): Promise<StoredLeases> {
+    const pace = sharing.turns.pace();
+    const stored = await pace.run(readLeases(backend, minTtlSeconds));
+    if (leasedKeys) await pace.run(addKeys(stored, leasedKeys));
+    return stored;
   }
 
   /** Reads the leases from the backend. The store attaches their keys later. */
