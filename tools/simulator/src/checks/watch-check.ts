@@ -84,10 +84,11 @@ export class WatchCheck {
 
   /**
    * The watcher asked for future events only, from a member at this revision. It misses any earlier events it has not
-   * received yet.
+   * received yet. If the member is behind, the watcher hears revisions again, which may have been compacted by then.
    */
   startsAnew(memberRevision: number): void {
     this.#next = memberRevision + 1;
+    this.#revisionWithPrevious = 0;
   }
 
   /** History before a revision is compacted, so the watcher may miss those events. */
