@@ -29,6 +29,8 @@ type Cause = (kind: FaultKind, machine: SimulatedMember, lastsMs: number) => (()
  */
 export class Steering {
   readonly pauses: PauseAims;
+  /** From this time on, it causes no faults. Those that have begun run their course. */
+  quietFromMs = Number.POSITIVE_INFINITY;
   readonly #cluster: SimulatedCluster;
   readonly #random: SeededRandom;
   readonly #cause: Cause;
@@ -85,6 +87,7 @@ export class Steering {
   #strike(blow: Blow, machine: SimulatedMember | undefined, after: string): boolean {
     const { clock, trace } = this.#cluster;
     if (!machine || blow.length === 0 || this.#spared.has(machine)) return false;
+    if (clock.monotonicMs() >= this.quietFromMs) return false;
     this.#lastBlowMs = clock.monotonicMs();
     trace.tell('fault', () => `${blow.join(' and ')} aimed at ${machine.name} after ${after}`);
     for (const kind of blow) {

@@ -23,6 +23,8 @@ import { passTime } from './pass-time.ts';
 
 /** How long the cluster may take to recover once all faults have ended, in simulated milliseconds. */
 const recoveryMsMax = 60_000;
+/** For how much of that time steered faults may draw further ones, in milliseconds. A chain need not end by itself. */
+const chainMsMax = recoveryMsMax / 2;
 /**
  * How long it may take until all unrenewed leases are gone, in milliseconds. This covers the full TTL by the slowest
  * clock, restarted by a new leader, plus the time to revoke them.
@@ -108,18 +110,23 @@ async function checkOpenings(run: HealedRun): Promise<void> {
   const steering = injector.resumeSteering();
   if (!steering) return;
   const isCalm = () => !injector.hasOpenFaults && cluster.leader !== undefined && allRun(run);
+  const untilCalm = async () => {
+    steering.quietFromMs = run.clock.monotonicMs() + chainMsMax;
+    await until(run, 'live again', recoveryMsMax, isCalm);
+    steering.quietFromMs = Number.POSITIVE_INFINITY;
+  };
   const openings = steering.drawOpenings();
   for (const [at, opening] of openings.entries()) {
-    await until(run, 'live again', recoveryMsMax, isCalm);
+    await untilCalm();
     if (run.violations.first) break;
     // What follows may replace a member's state, and with it any difference.
     if (at === 0 || opening === openings.find((each) => lastOpenings.includes(each))) compareStates(run);
     if (!steering.open(opening)) continue;
-    await until(run, 'live again', recoveryMsMax, isCalm);
+    await untilCalm();
     await checkEachServes(run);
   }
   await checkRepaired(run);
-  await until(run, 'live again', recoveryMsMax, isCalm);
+  await untilCalm();
   injector.heal();
   await checkEachServes(run);
 }
