@@ -43,12 +43,19 @@ export async function checkBackups(backups: Backups, history: AgreedHistory, ran
   await checkPoint(backups, history, lastStep, undefined).catch(async (error: unknown) => {
     const [latest, ...earlier] = catalogs;
     if (latest === undefined || !(error instanceof BackupError && error.code === 'ambiguous')) throw error;
+    const last = { revision: newest, step: lastStep };
+    const continued = catalogs.find((each) => windowsOf(each).some(({ to }) => !isBefore(to, last))) ?? latest;
     const lackStamps = await Promise.all(earlier.map((each) => lacksStamp(backups, each)));
-    if (!lackStamps.includes(true) && !earlier.some(isUnprovable)) throw error;
+    if (continued === latest && !lackStamps.includes(true) && !earlier.some(isUnprovable)) throw error;
     // The last window may begin at a later entry, which has no request.
-    const step = Math.max(lastStep, windowsOf(latest).at(-1)?.from.step ?? 0);
-    const point = pointId({ revision: newest, step, timeline: shortIdOf(latest.timeline) });
-    return checkPoint(backups, history, lastStep, point);
+    const step = Math.max(lastStep, windowsOf(continued).at(-1)?.from.step ?? 0);
+    const point = pointId({ revision: newest, step, timeline: shortIdOf(continued.timeline) });
+    const { compactRevision } = await checkPoint(backups, history, lastStep, point);
+    // A writer goes back to an earlier timeline only if neither stamp nor last record proves a later one.
+    for (const later of catalogs.slice(0, catalogs.indexOf(continued))) {
+      const isCompacted = later.changes.every(({ to }) => to <= compactRevision);
+      if (!isCompacted || !(await lacksStamp(backups, later))) throw error;
+    }
   });
 }
 
@@ -111,6 +118,7 @@ async function checkPoint(backups: Backups, history: AgreedHistory, index: numbe
   }
   const wrongState = found.hasExactState ? differenceOf(state, found.state) : undefined;
   if (wrongState !== undefined) throw fail('a recovery point has its users, roles and leases', wrongState);
+  return found;
 }
 
 /** Lets time pass on a clock until work on it has ended. */
