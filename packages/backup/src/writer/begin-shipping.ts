@@ -14,7 +14,7 @@ import { ignoreUnlessMissing, ignoreUnreadable } from '../backup-error.ts';
 import { type Catalog, isSuspect, newestKnown, newestRunMs } from '../catalog/catalog.ts';
 import { chosenNoteName, isFormat1, newTimeline, notesPrefix, numberOf, type Timeline } from '../catalog/names.ts';
 import { reportDamage } from '../catalog/notes.ts';
-import { currentTimelines } from '../catalog/spans.ts';
+import { clockSkewMsMax, currentTimelines } from '../catalog/spans.ts';
 import { readHeads, timelinesMax } from '../object/head.ts';
 import { tailOf } from './read-batch.ts';
 import { Shipping } from './shipping.ts';
@@ -57,7 +57,7 @@ export async function beginShipping(
   const hasSuspects = end !== undefined && isSuspect(end.catalog);
   if (end?.summary !== undefined && !hasSuspects) {
     await reportDamage(target, end.timeline, end.damaged).catch(() => {});
-    return { shipping: shippingAfter(context, end, runMs) };
+    return { shipping: shippingAfter(context, end, runMs, end.catalog === catalogs[0]) };
   }
   const [newest] = catalogs;
   const number = (newest === undefined ? 0 : numberOf(newest.timeline)) + 1;
@@ -89,8 +89,10 @@ export async function shippingFromHead(
   left: Left | undefined,
 ): Promise<{ readonly shipping: Shipping; readonly isCovered: boolean } | undefined> {
   let runMs = 0;
+  let newest: Timeline | undefined;
   for await (const { timeline, segment, isCovered } of readHeads(context, context.source.clusterId)) {
     runMs = Math.max(runMs, segment.runMs);
+    newest ??= timeline;
     const end = await readSegmentEnd(timeline, segment, context).catch(ignoreUnreadable);
     if (end === undefined || !isLater(timeline, left)) return undefined;
     if ((await relationTo(context, end)) !== 'own') continue;
@@ -98,7 +100,8 @@ export async function shippingFromHead(
     if (end.summary?.chosen !== undefined && context.memory.value.timelineId !== timeline.id) return undefined;
     const notes = (await context.target.list(notesPrefix(timeline))).map(({ name }) => name);
     if (isSuspect({ timeline, notes })) return undefined;
-    return { shipping: shippingAfter(context, end, runMs), isCovered: isCovered && notes.length === 0 };
+    const shipping = shippingAfter(context, end, runMs, timeline === newest);
+    return { shipping, isCovered: isCovered && notes.length === 0 };
   }
   return undefined;
 }
@@ -118,7 +121,7 @@ export async function shippingFromNow(
   return new Shipping(context, { timeline, runMs, tail: first, last: undefined });
 }
 
-function shippingAfter(context: WriterContext, end: SegmentEnd, runMs: number): Shipping {
+function shippingAfter(context: WriterContext, end: SegmentEnd, knownRunMs: number, isNewest: boolean): Shipping {
   const { timeline, segment, summary, lastRecord } = end;
   assert(summary !== undefined, 'only a timeline of format 2 is continued');
   const { source, memory } = context;
@@ -133,6 +136,8 @@ function shippingAfter(context: WriterContext, end: SegmentEnd, runMs: number): 
   const hasFollowed = memory.confirmedTimelineId === timeline.id;
   const isProven = tail.stamp ? (hasApplied(context, tail.stamp) ?? hasFollowed) : source.stamp?.() === undefined;
   const hasState = tail.hasState && isProven;
+  // A restore passes over an earlier timeline unless it has clearly outlasted the beginning of the newest one.
+  const runMs = knownRunMs + (isNewest ? 0 : clockSkewMsMax);
   return new Shipping(context, { timeline, runMs, tail: { ...tail, hasState }, last: segment });
 }
 
