@@ -6,8 +6,8 @@ import { Cluster } from '../../../../../tools/e2e/src/process/cluster.ts';
 import { packDirectory } from './packed-directory.ts';
 import type { StoredCluster } from './stored-cluster.ts';
 
-// Records the data directories of three restored members for `stored-formats.test.ts`. Two of them are killed while they
-// write; the third one was killed earlier and is so far behind that the others have dropped the entries that it lacks.
+// Records the data directories of three restored members for `stored-formats.test.ts`. Two of them are killed while
+// they write. The third was killed earlier, and the others have dropped the log entries that it lacks.
 //
 //   node --conditions=@quorate/source record.ts FORMAT CLONE
 //
