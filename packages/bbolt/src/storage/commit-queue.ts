@@ -1,4 +1,5 @@
 import { type DiskFile, type Failpoints, knob } from '@quorate/ports';
+import { allEnded } from '../all-ended.ts';
 import type { WriteAhead } from '../api/options.ts';
 import { DatabaseError } from '../database-error.ts';
 import { encodeMeta, type Meta } from '../format/meta.ts';
@@ -217,10 +218,7 @@ export class FileCommits implements CommitQueue {
           (run[0] as Page).id * pageSize,
         ),
       );
-      const failed = (await Promise.allSettled(writes)).find((outcome) => outcome.status === 'rejected');
-      if (failed !== undefined) {
-        throw failed.reason;
-      }
+      await allEnded(writes);
     }
   }
 }

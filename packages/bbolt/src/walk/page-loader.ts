@@ -1,8 +1,8 @@
 import { Gate } from '@quorate/scheduler';
+import { allEnded } from '../all-ended.ts';
 import { Page, type PageReference } from '../pages/page.ts';
 import { fetchedBytesMax, type PageCache } from '../pages/page-cache.ts';
 import type { Reader } from '../transaction/reader.ts';
-import { allEnded } from './all-ended.ts';
 import { gapPagesMax, PageReader, ReadMemory } from './page-reader.ts';
 import { TransientPages } from './transient-pages.ts';
 

@@ -1,9 +1,9 @@
 import { allocateOwned, type DiskFile, free, knob, type OwnedBytes } from '@quorate/ports';
+import { allEnded } from '../all-ended.ts';
 import { DatabaseError } from '../database-error.ts';
 import { branchFlag } from '../format/layout.ts';
 import { endsWithin, Page, type PageReference, pageLength } from '../pages/page.ts';
 import type { PageCache } from '../pages/page-cache.ts';
-import { allEnded } from './all-ended.ts';
 
 /** Bytes per read: few enough that several threads share a fetch. */
 const readBytesMax = 1024 * 1024;

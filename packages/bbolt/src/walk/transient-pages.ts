@@ -1,7 +1,7 @@
+import { allEnded } from '../all-ended.ts';
 import { endsWithin, Page, type PageReference, pageLength } from '../pages/page.ts';
 import { guessBytesMax } from '../pages/span-guess.ts';
 import type { Reader } from '../transaction/reader.ts';
-import { allEnded } from './all-ended.ts';
 
 /** Reads under way at once: enough to keep Node's thread pool busy, and few for the log to wait behind. */
 const readsMax = 8;
