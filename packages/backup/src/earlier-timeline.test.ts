@@ -1,36 +1,102 @@
-import { expect, it } from 'vitest';
-import { readCatalogs } from './catalog/catalog.ts';
-import { suspectNoteName } from './catalog/names.ts';
+import { pause } from '@quorate/ports';
+import { describe, expect, it } from 'vitest';
+import { newestKnown, readCatalogs } from './catalog/catalog.ts';
+import { headName, suspectNoteName } from './catalog/names.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
+import { clusterId } from './testdata/small-cluster.ts';
 
-it.each(['its head', 'a listing'])(
-  'a restore asks as soon as an earlier timeline is continued from %s',
-  async (way) => {
-    const cluster = await LoggedCluster.create();
-    const { clock, target, requestAt } = cluster;
-    const leadBriefly = async () => {
-      cluster.restart();
-      const writer = cluster.start();
-      await clock.advance(1000);
-      writer.stop();
-    };
-    cluster.put('first', '');
-    await leadBriefly();
-    const provenIndex = cluster.appliedIndex;
-    // The note only serves to get a second timeline that descends from the first, and so has no rivals.
-    const note = suspectNoteName((await readCatalogs(target))[0]?.timeline ?? expect.fail(), 'abc');
-    await target.put(note, new Uint8Array(0));
-    await cluster.write(10);
-    await leadBriefly();
-    await target.remove([note]);
-    // The next leader can prove the first timeline, but not the second.
-    cluster.forgetPast();
-    cluster.requestAt = (index) =>
-      index <= provenIndex || index === cluster.appliedIndex ? requestAt(index) : undefined;
-    if (way === 'a listing') await target.remove(target.named('.heads/'));
-    await leadBriefly();
-    const catalogs = await readCatalogs(target);
-    expect(catalogs.map(({ copies }) => copies.at(-1)?.revision)).toEqual([12, 22]);
-    await expect(cluster.restore().then(({ revision }) => revision)).rejects.toMatchObject({ code: 'ambiguous' });
-  },
-);
+const listingSeconds = 20;
+
+async function leadBriefly(cluster: LoggedCluster): Promise<void> {
+  cluster.restart();
+  const writer = cluster.start();
+  await cluster.clock.advance(1000);
+  writer.stop();
+}
+
+/** A cluster that has begun a second timeline, but whose next leader can prove only the first. */
+async function withUnprovenTimeline(): Promise<LoggedCluster> {
+  const cluster = await LoggedCluster.create();
+  const { target, requestAt } = cluster;
+  cluster.put('first', '');
+  await leadBriefly(cluster);
+  const provenIndex = cluster.appliedIndex;
+  // The note only serves to get a second timeline that descends from the first, and so has no rivals.
+  const note = suspectNoteName((await readCatalogs(target))[0]?.timeline ?? expect.fail(), 'abc');
+  await target.put(note, new Uint8Array(0));
+  await cluster.write(10);
+  await leadBriefly(cluster);
+  await target.remove([note]);
+  cluster.forgetPast();
+  cluster.requestAt = (index) =>
+    index <= provenIndex || index === cluster.appliedIndex ? requestAt(index) : undefined;
+  return cluster;
+}
+
+/** A cluster whose restored copy has begun a second timeline, at a position that the first one does not reach. */
+async function withRestoredCopy(): Promise<LoggedCluster> {
+  const cluster = await LoggedCluster.create();
+  cluster.put('first', '');
+  await leadBriefly(cluster);
+  const { cluster: copy } = await cluster.restore();
+  await copy.write(10);
+  await leadBriefly(copy);
+  cluster.put('second', '');
+  return cluster;
+}
+
+/** Makes the next leader go by the heads, if it can. */
+function delayListings({ target, clock }: LoggedCluster): void {
+  const list = target.list.bind(target);
+  target.list = async (prefix) => {
+    if (prefix === `${clusterId}/`) await pause(clock, listingSeconds * 1000);
+    return list(prefix);
+  };
+}
+
+/** Starts a leader, and resolves with the seconds until the first timeline has the cluster's last write. */
+async function continueFirstTimeline(cluster: LoggedCluster): Promise<number> {
+  cluster.restart();
+  cluster.start();
+  for (let seconds = 1; seconds < 2 * listingSeconds; seconds++) {
+    await cluster.clock.advance(1000);
+    const [later = expect.fail(), first = expect.fail()] = await readCatalogs(cluster.target);
+    expect(later.copies.map(({ position }) => position.revision)).toEqual([12]);
+    if (newestKnown(first).end.revision === cluster.store.revision) return seconds;
+  }
+  return expect.fail('the first timeline is not continued');
+}
+
+async function expectRestoreToAsk(cluster: LoggedCluster): Promise<void> {
+  await expect(cluster.restore().then(({ revision }) => revision)).rejects.toMatchObject({ code: 'ambiguous' });
+}
+
+describe.each([
+  ['its own cluster', withUnprovenTimeline],
+  ['a restored cluster', withRestoredCopy],
+])('after %s has begun a later timeline, a restore asks as soon as the earlier one is continued', (_, create) => {
+  it('from a listing', async () => {
+    const cluster = await create();
+    await cluster.target.remove(cluster.target.named('.heads/'));
+    expect(await continueFirstTimeline(cluster)).toBe(1);
+    await expectRestoreToAsk(cluster);
+  });
+
+  it('from its head', async () => {
+    const cluster = await create();
+    delayListings(cluster);
+    expect(await continueFirstTimeline(cluster)).toBeLessThan(listingSeconds);
+    await expectRestoreToAsk(cluster);
+  });
+
+  it.each(['missing', 'damaged'])('while the head of the later one is %s', async (fault) => {
+    const cluster = await create();
+    const { target } = cluster;
+    const head = headName((await readCatalogs(target))[0]?.timeline ?? expect.fail());
+    if (fault === 'missing') await target.remove([head]);
+    else target.truncate(head);
+    delayListings(cluster);
+    await continueFirstTimeline(cluster);
+    await expectRestoreToAsk(cluster);
+  });
+});

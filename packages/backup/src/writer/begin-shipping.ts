@@ -16,6 +16,7 @@ import { chosenNoteName, isFormat1, newTimeline, notesPrefix, numberOf, type Tim
 import { reportDamage } from '../catalog/notes.ts';
 import { clockSkewMsMax, currentTimelines } from '../catalog/spans.ts';
 import { readHeads, timelinesMax } from '../object/head.ts';
+import { hasNextTimeline } from './latest-objects.ts';
 import { tailOf } from './read-batch.ts';
 import { Shipping } from './shipping.ts';
 import type { WriterContext } from './writer-context.ts';
@@ -100,6 +101,8 @@ export async function shippingFromHead(
     if (end.summary?.chosen !== undefined && context.memory.value.timelineId !== timeline.id) return undefined;
     const notes = (await context.target.list(notesPrefix(timeline))).map(({ name }) => name);
     if (isSuspect({ timeline, notes })) return undefined;
+    // A restore would take a later timeline that has no head. Only a listing shows the running time to outlast.
+    if (await hasNextTimeline(context.target, newest)) return undefined;
     const shipping = shippingAfter(context, end, runMs, timeline === newest);
     return { shipping, isCovered: isCovered && notes.length === 0 };
   }
