@@ -32,5 +32,5 @@ export { type WatchCounts, WatchHub, type WatchHubOptions } from './watch/watch-
 
 // For the lease keeper and for listeners to every change.
 
-export { type LeaseKeeper, noLeases } from './store/store-options.ts';
+export { type JointSwitch, type LeaseKeeper, noLeases } from './store/store-options.ts';
 export type { Change, ChangeListener } from './write/writing.ts';

@@ -188,7 +188,7 @@ export abstract class Replica {
 
   /** The index of the last entry that was applied to the store. */
   get appliedIndex(): number {
-    return this.state.storeIndex;
+    return this.state.consistentIndex.index;
   }
 
   /** The index of the last entry that is on disk. */

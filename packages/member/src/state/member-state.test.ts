@@ -1,5 +1,7 @@
 import { Database, type DatabaseCopy } from '@quorate/bbolt';
+import { RestoredKeys } from '@quorate/mvcc-store';
 import { type Disk, pause } from '@quorate/ports';
+import { AlarmType } from '@quorate/protocol';
 import { expect, it, vi } from 'vitest';
 import { TestCluster, type TestMember } from '../testdata/test-cluster.ts';
 import { ConsistentIndex } from './consistent-index.ts';
@@ -97,19 +99,33 @@ it('a received database keeps its own index while its leases are read', async ()
   await cluster.finish(state.backend.forceCommit());
 });
 
-it('leases have their keys, by which permissions are checked, while a received database is being indexed', async () => {
-  const cluster = await TestCluster.started(1);
-  const [only] = cluster.members as [TestMember];
+it('keys, leases, users and alarms switch to a received database at the same moment', async () => {
+  const [cluster, other] = [await TestCluster.started(1), await TestCluster.started(1)];
+  const [[only], [donor]] = [cluster.members, other.members] as [[TestMember], [TestMember]];
+  await only.put('deleted', 'secret');
+  await donor.grant(7n, 1000);
+  await donor.put('leased', '1', 7n);
+  const given = donor.member.state;
+  given.auth.apply({ kind: 'authRoleAdd', request: { name: 'late' } }, 0);
+  given.alarms.activate(1n, AlarmType.Nospace);
+  await other.finish(save((await other.finish(given.copy())).database, only.disk, '/data/received'));
   const { state } = only.member;
-  await only.grant(7n, 1000);
-  await only.put('secret', '1', 7n);
-  await save((await cluster.finish(state.copy())).database, only.disk, '/data/received');
-  const restore = state.store.restore.bind(state.store);
-  let keysMeanwhile: number | undefined;
-  vi.spyOn(state.store, 'restore').mockImplementation((...given) => {
-    keysMeanwhile = state.lessor.keyCount(7n);
-    return restore(...given);
+  const look = () => {
+    const { lessor, auth, alarms } = state;
+    return [only.peek('deleted'), lessor.keyCount(7n), auth.revision, alarms.isActive(AlarmType.Nospace)].join();
+  };
+  const before = look();
+  const seen = new Set<string>();
+  const { buildIndex } = RestoredKeys.prototype;
+  using _looking = vi.spyOn(RestoredKeys.prototype, 'buildIndex').mockImplementation(function (
+    this: RestoredKeys,
+    pace,
+  ) {
+    seen.add(look());
+    return buildIndex.call(this, pace);
   });
+  state.store.onRestore(() => seen.add(look()));
   await cluster.finish(state.replace(path, () => only.disk.rename('/data/received', path)));
-  expect([keysMeanwhile, state.lessor.keyCount(7n), state.lessor.leaseOf('secret')]).toEqual([1, 1, 7n]);
+  expect([...seen]).toEqual([before, `,1,${given.auth.revision},true`]);
+  expect(state.lessor.leaseOf('leased')).toBe(7n);
 });

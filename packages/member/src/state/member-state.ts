@@ -85,8 +85,6 @@ export class MemberState {
   #backend: Backend;
   /** Resolves when the switch to another database is complete; undefined if none is in progress. */
   #replaced: Promise<void> | undefined;
-  /** The index of the old database, while the store has not switched yet. */
-  #replacedIndex = 0;
   /** Resolves when the current defragmentation has ended, successfully or not. */
   #defragmented: Promise<void> | undefined;
 
@@ -184,11 +182,6 @@ export class MemberState {
 
   get backend(): Backend {
     return this.#backend;
-  }
-
-  /** The index of the last entry in the store. It lags `consistentIndex` while a leader's snapshot is being loaded. */
-  get storeIndex(): number {
-    return this.store.backend === this.#backend ? this.consistentIndex.index : this.#replacedIndex;
   }
 
   /** Whether a leader's snapshot is taking the place of the database. */
@@ -306,26 +299,25 @@ export class MemberState {
     const old = this.#backend;
     const keys = checked?.keys ?? new RestoredKeys();
     const database = await openDatabase(path, this.#options, checked?.scan ?? keys, this.damage);
-    const restored = new ConsistentIndex();
-    const [backend, leases, allowCommits] = await closedOnError(database, async () => {
+    await closedOnError(database, async () => {
       await this.#options.failpoints?.hit('applyAfterOpenSnapshot');
-      const opened = openBackend(database, this.consistentIndex, this.#options, this.#delegate);
-      restored.restore(opened);
+      const backend = openBackend(database, this.consistentIndex, this.#options, this.#delegate);
       // A commit meanwhile would give it the index of the old database.
-      const allowCommits = opened.beginChange();
-      const leases = await Lessor.read(opened, this.lessor.minTtlSeconds, this.store.sharing, keys.leasedKeys());
-      return [opened, leases, allowCommits] as const;
+      const allowCommits = backend.beginChange();
+      const leases = await Lessor.read(backend, this.lessor.minTtlSeconds, this.store.sharing);
+      // All in one turn, or a request could see one database's keys with the other's permissions.
+      const onSwitch = () => {
+        this.consistentIndex.restore(backend);
+        allowCommits();
+        this.#backend = backend;
+        this.#attach(backend);
+        this.lessor.restore(backend, leases);
+        this.auth.restore(backend);
+        this.clusterStore.restore(backend, this.membership);
+        this.alarms.restore();
+      };
+      await this.store.restore(backend, keys, { leases, onSwitch });
     });
-    this.#replacedIndex = this.consistentIndex.index;
-    Object.assign(this.consistentIndex, { index: restored.index, term: restored.term, confState: restored.confState });
-    allowCommits();
-    this.#backend = backend;
-    this.#attach(backend);
-    this.lessor.restore(backend, leases);
-    this.auth.restore(backend);
-    await this.store.restore(backend, keys);
-    this.clusterStore.restore(backend, this.membership);
-    this.alarms.restore();
     // Closed last, because reads continue on the old database until the store has switched.
     old.abandon();
     await old.database.close();

@@ -10,6 +10,7 @@ import type { CountingStoreCounters } from './store-counters.ts';
 import {
   compactionBatchMaxDefault,
   compactionPauseMsDefault,
+  type JointSwitch,
   noLeases,
   type StoreOptions,
   valueCacheBytesMaxDefault,
@@ -22,15 +23,24 @@ const attachedPerSlice = knob('attachedPerSlice', 300, 1);
  * Builds the index of a database whose records have been read, with the meters that `options` asks for, and attaches
  * its keys to their leases.
  */
-export async function loadIndex(options: StoreOptions, restored: RestoredKeys, pace: Pace): Promise<TreeIndex> {
+export async function loadIndex(
+  options: StoreOptions,
+  restored: RestoredKeys,
+  pace: Pace,
+  leases: JointSwitch['leases'] = options.leases ?? noLeases,
+): Promise<TreeIndex> {
   checkRevision(restored.revision);
   const index = await restored.buildIndex(pace);
   if (options.meteredPrefixes?.length) await pace.run(PrefixMeters.attach(index, options.meteredPrefixes));
-  await pace.run(attachKeys(options, restored));
+  await pace.run(attachKeys(options, restored, leases));
   return index;
 }
 
-function* attachKeys({ leases = noLeases, logger = silentLogger }: StoreOptions, restored: RestoredKeys): Slices<void> {
+function* attachKeys(
+  { logger = silentLogger }: StoreOptions,
+  restored: RestoredKeys,
+  leases: JointSwitch['leases'],
+): Slices<void> {
   let count = 0;
   for (const [key, lease] of restored.leasedKeys()) {
     if (leases.has(lease)) leases.attach(lease, key);

@@ -17,6 +17,14 @@ export interface LeaseKeeper {
   detach(leaseId: bigint, key: string): void;
 }
 
+/** What has to switch to another database at the same moment as the store, such as users and leases. */
+export interface JointSwitch {
+  /** The leases of that database. They get its keys before the switch. */
+  readonly leases: Pick<LeaseKeeper, 'has' | 'attach'>;
+  /** Called just before the store switches, in the same turn. */
+  readonly onSwitch: () => void;
+}
+
 /** No leases exist, so every request with a lease is rejected. */
 export const noLeases: LeaseKeeper = {
   has: () => false,

@@ -32,7 +32,7 @@ import { writeEmptyRecord } from '../write/empty-record.ts';
 import type { ChangeListener } from '../write/writing.ts';
 import { loadIndex, loadState } from './load-state.ts';
 import { CountingStoreCounters, type StoreCounters } from './store-counters.ts';
-import { noLeases, type StoreOptions } from './store-options.ts';
+import { type JointSwitch, noLeases, type StoreOptions } from './store-options.ts';
 import { StoreWrites } from './store-writes.ts';
 
 /** Who reads, and in what form. */
@@ -278,14 +278,15 @@ export class Store {
   }
 
   /**
-   * Switches to another database, such as a snapshot from the leader. The {@link LeaseKeeper} must have switched
-   * already. The old database serves reads until the new one is loaded, and watchers continue where they were. Resolves
-   * when the old database is no longer in use.
+   * Switches to another database, such as a snapshot from the leader. Without `joint`, the {@link LeaseKeeper} must
+   * have switched already. The old database serves reads until the new one is loaded, and watchers continue where they
+   * were. Resolves when the old database is no longer in use.
    */
-  async restore(backend: Backend, restored?: RestoredKeys): Promise<void> {
+  async restore(backend: Backend, restored?: RestoredKeys, joint?: JointSwitch): Promise<void> {
     const pace = this.sharing.turns.pace();
     const keys = restored ?? (await RestoredKeys.scan(backend, pace));
-    const index = await loadIndex(this.#options, keys, pace);
+    const index = await loadIndex(this.#options, keys, pace, joint?.leases);
+    joint?.onSwitch();
     const [oldState, oldCompactor] = [this.#state, this.#compactor];
     const options = { ...this.#options, backend };
     [this.#state, this.#compactor] = loadState(options, this.sharing.turns, this.#counters, keys, index);

@@ -106,8 +106,9 @@ export class Agreement {
   /** Hashes a range for another member. Rejects if this one lags behind, or is compacted further. */
   async respond(question: RangeQuestion): Promise<MemberHash> {
     const state = this.#state;
-    for (let waitedMs = 0; state.storeIndex < question.index; waitedMs += catchUpPollMs) {
-      if (waitedMs >= catchUpMsMax) throw new Error(`it has applied ${state.storeIndex} of ${question.index} entries`);
+    for (let waitedMs = 0; state.consistentIndex.index < question.index; waitedMs += catchUpPollMs) {
+      if (waitedMs >= catchUpMsMax)
+        throw new Error(`it has applied ${state.consistentIndex.index} of ${question.index} entries`);
       await pause(this.#clock, catchUpPollMs);
     }
     this.askedFloor = Math.max(this.askedFloor, question.floor);
@@ -116,7 +117,7 @@ export class Agreement {
     // The asker sees from the compaction's revision that this cannot be compared.
     if (question.summed && compactRevision > question.floor) return { hash: 0, revision, compactRevision };
     // A member that lacks only the last writes agrees on every range that it can ask for.
-    const surplus = state.storeIndex === question.index ? revision - question.revision : 0;
+    const surplus = state.consistentIndex.index === question.index ? revision - question.revision : 0;
     const hash = ((await state.store.hashRange(question)).hash + surplus) >>> 0;
     if (backend !== state.backend) throw new Error('its database is being replaced');
     if (hash !== question.hash && !question.summed) this.doubted = question;

@@ -13,11 +13,12 @@ export async function giveDatabase(
   state: MemberState,
   { memberId, indexMin }: Pick<DatabaseRequest, 'memberId' | 'indexMin'>,
 ): Promise<SnapshotBody> {
-  const { membership, alarms, storeIndex, store } = state;
+  const { membership, alarms, store } = state;
+  const { index } = state.consistentIndex;
   if (memberId === ownId || !membership.get(memberId)) throw new Error(`${hexId(memberId)} is not another member`);
   // The id 0 stands for any member.
   if ([ownId, 0n].some((id) => alarms.isRaised(id, AlarmType.Corrupt))) throw new Error('it has the alarm CORRUPT');
-  if (storeIndex < indexMin) throw new Error(`it has applied only ${storeIndex} of ${indexMin} entries`);
+  if (index < indexMin) throw new Error(`it has applied only ${index} of ${indexMin} entries`);
   const permit = store.sharing.snapshots.tryEnter(memberId);
   if (permit === undefined) throw new Error('it is sending too many snapshots');
   try {

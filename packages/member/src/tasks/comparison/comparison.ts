@@ -112,7 +112,8 @@ export class Comparison {
     sumOf: (urls: readonly string[], question: RangeQuestion) => Promise<MemberHash>,
   ): Promise<Compared | undefined> {
     const { state, databaseNotes, id } = this.#member;
-    const { store, storeIndex: index } = state;
+    const { store } = state;
+    const { index } = state.consistentIndex;
     const { revision, compactRevision } = store;
     const { copy } = databaseNotes;
     const own = await store.hashRange({ from: 0, to: revision, floor: 0, summed: 1 });

@@ -89,7 +89,7 @@ it('a member that has failed gives no hash that lacks its last writes', async ()
   failed.state.halt();
   await cluster.clock.advance(500);
   const range = await cluster.finish(other.state.store.hashRange({ from: 0, to: revision, floor: 0 }));
-  const question = { ...range, index: other.state.storeIndex, revision };
+  const question = { ...range, index: other.state.consistentIndex.index, revision };
   await expect(cluster.finish(failed.agreement.respond(question))).rejects.toThrow('its member has failed');
   await expect(cluster.finish(failed.hashForPeer(revision))).rejects.toThrow('its member has failed');
   await expect(cluster.finish(failed.state.copy())).rejects.toThrow('etcdserver: server stopped');

@@ -116,7 +116,8 @@ export class RangeCheck {
   async #compare(wanted: Range, costBytesMax: number, floorMin = 0): Promise<number> {
     const { id, state, agreement } = this.#member;
     const { canRespond, hashOf } = this.#options;
-    const { store, storeIndex: index } = state;
+    const { store } = state;
+    const { index } = state.consistentIndex;
     const { revision } = store;
     const floor = Math.max(floorMin, store.compactRevision);
     const to = Math.min(wanted.to, revision);

@@ -90,15 +90,25 @@ export function deleteLease(backend: Backend, id: bigint): void {
   backend.delete('lease', recordKey(id));
 }
 
-/** All leases of a database, as callers see them. They only pass them on. */
+/** All leases of a database, as callers see them. They only give them their keys, and pass them on. */
 export interface StoredLeases {
   readonly byId: { readonly size: number };
   /** Their checksums, combined. */
   readonly digest: number;
+  has(id: bigint): boolean;
+  /** Gives a lease that exists a key, before it is in use. */
+  attach(id: bigint, key: string): void;
 }
 
 export interface LeaseTable extends StoredLeases {
   readonly byId: ShardedMap<bigint, Lease>;
+  readonly byKey: ShardedMap<string, Lease>;
+}
+
+export function attachKey(byKey: LeaseTable['byKey'], lease: Lease, key: string): void {
+  lease.keys ??= new SortedKeys();
+  if (lease.keys.add(key)) lease.keyChecks?.attached(key);
+  byKey.set(key, lease);
 }
 
 /**
@@ -121,18 +131,7 @@ export function* readLeases(backend: Backend, minTtlSeconds: number): Computatio
     cursor = backend.bucket('lease').cursor();
     cursor.seek(key);
   }
-  return { byId, digest };
-}
-
-/** Gives leases their keys before they are in use. */
-export function* addKeys({ byId }: LeaseTable, leasedKeys: Iterable<[key: string, lease: bigint]>): Computation<void> {
-  let count = 0;
-  for (const [key, id] of leasedKeys) {
-    const lease = byId.get(id);
-    if (lease !== undefined) {
-      lease.keys ??= new SortedKeys();
-      lease.keys.add(key);
-    }
-    if (++count % leaseSliceItems.max === 0) yield;
-  }
+  const byKey = new ShardedMap<string, Lease>();
+  const attach = (id: bigint, key: string) => attachKey(byKey, byId.get(id) as Lease, key);
+  return { byId, byKey, digest, has: (id) => byId.has(id), attach };
 }

@@ -1,5 +1,5 @@
 import type { Backend, LeaseKeeper } from '@quorate/mvcc-store';
-import { ShardedMap } from '@quorate/mvcc-store/structures';
+import type { ShardedMap } from '@quorate/mvcc-store/structures';
 import { type Clock, exponentialBounds, type Failpoints, Histogram, knob, Listeners, mark } from '@quorate/ports';
 import {
   type Account,
@@ -15,7 +15,7 @@ import { deadlineSpreader, Expiry } from './expiry.ts';
 import { bytesOf, encodingOf } from './key-bytes.ts';
 import { KeyChecks, type RangeCheck } from './key-checks.ts';
 import {
-  addKeys,
+  attachKey,
   deleteLease,
   Lease,
   type LeaseTable,
@@ -26,7 +26,7 @@ import {
 } from './lease.ts';
 import type { Checkpoint, LeaseInfo, LessorOptions } from './lessor-options.ts';
 import { leaseSliceItems, sortSlices } from './sort-slices.ts';
-import { type KeyChunk, SortedKeys } from './sorted-keys.ts';
+import type { KeyChunk } from './sorted-keys.ts';
 
 /** The longest time to live, in seconds. The number is etcd's. */
 const ttlSecondsMax = 9_000_000_000;
@@ -54,29 +54,18 @@ export class Lessor implements LeaseKeeper {
   readonly #checkpoints: Checkpoints;
   readonly #failpoints: Failpoints | undefined;
   readonly #sharing: Sharing;
-  readonly #leaseByKey = new ShardedMap<string, Lease>();
   /** What the renewals of expired leases wait for: whether the lease is revoked in this term. */
   readonly #revocations = new Map<Lease, PromiseWithResolvers<boolean>>();
   #leases: ShardedMap<bigint, Lease>;
+  #leaseByKey: ShardedMap<string, Lease>;
   #backend: Backend;
   /** Set on the primary. */
   #term: Term | undefined;
   #digest: number;
 
-  /**
-   * Reads the leases of a database in slices, for the constructor or `restore`. A member that serves meanwhile must
-   * pass the database's `leasedKeys`, because permissions are checked by a lease's keys from the moment of the switch.
-   */
-  static async read(
-    backend: Backend,
-    minTtlSeconds: number,
-    sharing: Sharing,
-    leasedKeys?: Iterable<[key: string, lease: bigint]>,
-  ): Promise<StoredLeases> {
-    const pace = sharing.turns.pace();
-    const stored = await pace.run(readLeases(backend, minTtlSeconds));
-    if (leasedKeys) await pace.run(addKeys(stored, leasedKeys));
-    return stored;
+  /** Reads the leases of a database in slices, for the constructor or `restore`. */
+  static read(backend: Backend, minTtlSeconds: number, sharing: Sharing): Promise<StoredLeases> {
+    return sharing.turns.pace().run(readLeases(backend, minTtlSeconds));
   }
 
   /** Reads the leases from the backend. The store attaches their keys later. */
@@ -95,6 +84,7 @@ export class Lessor implements LeaseKeeper {
     this.#sharing = options.sharing;
     this.#backend = options.backend;
     this.#leases = (stored as LeaseTable).byId;
+    this.#leaseByKey = (stored as LeaseTable).byKey;
     this.#digest = stored.digest;
   }
 
@@ -303,10 +293,7 @@ export class Lessor implements LeaseKeeper {
 
   /** @throws LeaseError `lease-not-found` */
   attach(leaseId: bigint, key: string): void {
-    const lease = this.#require(leaseId);
-    lease.keys ??= new SortedKeys();
-    if (lease.keys.add(key)) lease.keyChecks?.attached(key);
-    this.#leaseByKey.set(key, lease);
+    attachKey(this.#leaseByKey, this.#require(leaseId), key);
   }
 
   detach(leaseId: bigint, key: string): void {
@@ -314,17 +301,15 @@ export class Lessor implements LeaseKeeper {
     if (this.#leaseByKey.get(key)?.id === leaseId) this.#leaseByKey.delete(key);
   }
 
-  /**
-   * Switches to another database. Call this before the store switches, because the store then attaches the keys again.
-   */
+  /** Switches to another database. Its leases have the keys that were attached to `stored`. */
   restore(backend: Backend): void;
   restore(backend: Backend, stored: StoredLeases): void;
   restore(backend: Backend, stored: StoredLeases = allAtOnce(readLeases(backend, this.minTtlSeconds))): void {
     const wasPrimary = this.isPrimary;
     this.demote();
     this.#leases = (stored as LeaseTable).byId;
+    this.#leaseByKey = (stored as LeaseTable).byKey;
     this.#digest = stored.digest;
-    this.#leaseByKey.clear();
     this.#backend = backend;
     if (wasPrimary) this.promote(0);
   }
