@@ -77,8 +77,13 @@ async function checkTakeovers(backups: Backups, history: AgreedHistory, catalog:
   }
 }
 
-/** Whether a timeline ends where a log had no request. `timelines` has shown that its last record is gone too. */
-async function lacksStamp({ target, unloggedAt, dropsWholeLog }: Backups, catalog: Catalog): Promise<boolean> {
+/**
+ * Whether a timeline ends where a log had no request, or its stamp has left with a member. `timelines` has shown that
+ * its last record is gone too.
+ */
+async function lacksStamp(backups: Backups, catalog: Catalog): Promise<boolean> {
+  const { target, unloggedAt, dropsWholeLog, orphaned } = backups;
+  if (orphaned.has(catalog.timeline.id)) return true;
   const end = await readEnd(catalog, { target, format: { compression: compressionNow } });
   if (end === undefined || end.segment.to <= 1 || !(dropsWholeLog || unloggedAt.has(end.segment.to))) return false;
   return end.summary?.stamp === undefined || end.summary.stamp.isStale === true;

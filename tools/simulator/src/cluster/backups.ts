@@ -9,6 +9,9 @@ import type { Life } from './member-life.ts';
 /** The longest way to a near and a far target, in milliseconds. Only a near one lets a brief leader store anything. */
 const latenciesMsMax = [20, 20, 800];
 
+/** How long changes may wait before members copy each other's stamps, in milliseconds. See `timelines.md`. */
+const stampsCopiedAfterMs = 20_000;
+
 /** Compresses without the thread pool, which a virtual clock does not wait for. */
 export const compressionNow: Compression = {
   compress: async (block) => zstdCompressSync(block),
@@ -25,7 +28,10 @@ export class Backups {
    * over a database. From then on, a compaction may leave a gap.
    */
   readonly forgottenAt: number[] = [];
-  /** The revisions at which a member started or took over a database. Its log may have had no request then. */
+  /**
+   * The revisions at which a member started, took over a database, or was alone and so kept no entries for others. Its
+   * log may have had no request then.
+   */
   readonly unloggedAt: Set<number> = new Set();
   /** Whether members drop their whole log at each snapshot. It may then have no request at any revision. */
   readonly dropsWholeLog: boolean;
@@ -33,6 +39,9 @@ export class Backups {
   readonly states: Map<number, { readonly revision: number; readonly state: readonly string[] }> = new Map();
   /** The timelines that were begun, and whether their writers could have continued another one. */
   readonly timelines: Map<string, boolean> = new Map();
+  /** The timelines whose last segment is by a member that was removed before the others had to copy its stamps. */
+  readonly orphaned: Set<string> = new Set();
+  readonly #lastSegments = new Map<string, { readonly memberId: bigint; readonly atMs: number }>();
   /** The timelines in the order in which they got data, again after each change to another. */
   readonly #written: string[] = [];
   readonly #seen = new Set<bigint>();
@@ -70,6 +79,12 @@ export class Backups {
   /** A member has applied a request, and has not counted its entry yet. */
   applied(member: Member): void {
     if (!this.states.has(member.appliedIndex + 1)) this.#record(member.appliedIndex + 1, member);
+    const { membership, store } = member.state;
+    if (membership.list().length === 1) this.unloggedAt.add(store.revision);
+    for (const [timeline, { memberId, atMs }] of this.#lastSegments) {
+      const isSoon = this.#clock.monotonicMs() - atMs < stampsCopiedAfterMs;
+      if (isSoon && membership.removedIds().includes(memberId)) this.orphaned.add(timeline);
+    }
   }
 
   #record(index: number, { state: { backend, store } }: Member): void {
@@ -105,6 +120,10 @@ export class Backups {
       // A former leader's late base backup makes timelines overlap, just as a late segment does.
       const isWritten = name.includes('/segments/') || name.endsWith('.last') || !this.timelines.has(timeline);
       if (isWritten && this.#written.at(-1) !== timeline) this.#written.push(timeline);
+      if (name.includes('/segments/')) {
+        this.#lastSegments.set(timeline, { memberId: member.id, atMs: this.#clock.monotonicMs() });
+        this.orphaned.delete(timeline);
+      }
       if (!this.timelines.has(timeline)) {
         // While one leader begins a timeline, another may continue the last one, or begin one with the same number. A
         // writer settles that with another one, and with a second if objects arrive late again.
