@@ -11,10 +11,10 @@ const keys = 5_000;
 const everything = range('key', 'kez');
 
 /** A store whose values have to be read from a slow disk. */
-async function openOnSlowDisk(padding = '') {
+async function openOnSlowDisk(padding = '', cache: { cacheBytes?: number } = {}) {
   const disk = new SimulatedDisk();
   await disk.makeDirectory('d');
-  const open = () => Database.open({ disk, path: 'd/db' });
+  const open = () => Database.open({ disk, path: 'd/db', ...cache });
   const filled = await openTestStore({}, await open());
   for (let i = 0; i < keys; i++) filled.store.put(put(`key${i}`, `value of ${i}${padding}`));
   await settle(filled.clock, filled.store.close());
@@ -84,4 +84,20 @@ it('nothing waits for the disk while history is removed', async () => {
   await settle(clock, store.compact(store.revision).done);
   expect(store.counters.compactedRecords).toBe(keys);
   expect(disk.slowReads).toBeLessThan(10);
+});
+
+it('a compaction pauses after a slow read if the cache cannot keep the pages of a step', async () => {
+  const { store, clock, disk } = await openOnSlowDisk('', { cacheBytes: 16_384 });
+  disk.hasSlowReads = false;
+  for (let i = 0; i < keys; i++) store.put(put(`key${i}`, 'again'));
+  await settle(clock, store.backend.forceCommit());
+  disk.hasSlowReads = true;
+  const readsAfterSteps = [disk.slowReads];
+  vi.spyOn(store.counters.compactionBatches, 'observe').mockImplementation(() => readsAfterSteps.push(disk.slowReads));
+  await settle(clock, store.compact(store.revision).done);
+  expect(store.counters.compactedRecords).toBe(keys);
+  expect(Math.max(...readsAfterSteps.map((reads, at) => reads - (readsAfterSteps[at - 1] ?? reads)))).toBeLessThan(8);
+  const all = { from: 0, to: store.revision, floor: store.revision };
+  const summed = await settle(clock, store.hashRange({ ...all, summed: 1 }));
+  expect(summed.hash).toBe((await settle(clock, store.hashRange(all))).hash);
 });

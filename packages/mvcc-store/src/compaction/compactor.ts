@@ -168,9 +168,9 @@ export class Compactor {
       this.#requireRunning();
       const startedMs = clock.monotonicMs();
       failpoints?.passes?.('compactAfterAcquiredBatchTxLock');
-      sweep.remove();
+      const isRemoved = sweep.remove();
       counters.compactionBatches.observe(clock.monotonicMs() - startedMs);
-      if (isDone) return;
+      if (isDone && isRemoved) return;
       await failpoints?.hit('compactBeforeCommitBatch');
       let restMs = this.#restMs(stepMs);
       const endsBatch = sweep.records >= batch.end;

@@ -28,6 +28,15 @@ const transactionBytesMin = 1024 * 1024;
 /** It reads at most this many times as much. Each new one reads some leaves again. */
 const readPerThinnedMax = 8;
 
+/** If the cache has not kept all the leaves of a step, the rest are fetched this many at a time. */
+const refetchedLeaves = 4;
+
+/** The records of one leaf that are to be removed, and the sum of their CRCs. */
+interface Superfluous {
+  readonly keys: Uint8Array[];
+  sum: number;
+}
+
 /**
  * Removes the records that a compaction does not keep, oldest first, and computes the compaction's hash along the way.
  * It reads the file ahead, past the cache. All records up to its revision must be committed.
@@ -45,8 +54,7 @@ export class RecordSweep {
   #main = -1;
   #sub = 0;
   #isAtEnd = false;
-  #superfluous: Uint8Array[] = [];
-  #superfluousSum = 0;
+  readonly #superfluous: Superfluous[] = [];
   /** The last leaf with such a record, and the bytes of all of them: so far, and at the last commit. */
   #thinned: Leaf | undefined;
   #thinnedBytes = 0;
@@ -84,7 +92,7 @@ export class RecordSweep {
 
   /**
    * Visits up to `recordsMax` records, and resolves when `remove` need not wait for the disk. Resolves with true if
-   * fewer were left: as in etcd, a full step is never the last.
+   * fewer were left: as in etcd, a full step is never the last. Visits none while `remove` has left some.
    */
   async step(recordsMax: number): Promise<boolean> {
     const { backend } = this.#state;
@@ -94,7 +102,8 @@ export class RecordSweep {
       this.#committed = backend.forceCommit().catch(() => {});
       this.#committedBytes = this.#thinnedBytes;
     }
-    const end = this.#records + recordsMax;
+    const hasRest = this.#superfluous.length > 0;
+    const end = this.#records + (hasRest ? 0 : recordsMax);
     for (let bytes = 0; !this.#isAtEnd && this.#records < end && bytes < sweepStepBytes.max;) {
       const leaf = this.#leaves.at(-1);
       if (leaf === undefined) {
@@ -108,17 +117,30 @@ export class RecordSweep {
         this.#index = 0;
       }
     }
-    if (backend.isSlow) await backend.fetch('key', { keys: this.#superfluous, leaves: 2 });
+    if (backend.isSlow) {
+      const next = hasRest ? this.#superfluous.slice(0, refetchedLeaves) : this.#superfluous;
+      await backend.fetch('key', { keys: next.flatMap(({ keys }) => keys), leaves: 2 });
+    }
     return this.#isAtEnd;
   }
 
-  /** Removes those of the visited records that are not kept. */
-  remove(): void {
-    this.#state.backend.deleteRecords(this.#superfluous);
-    this.#removed += this.#superfluous.length;
-    this.#state.recordSum = (this.#state.recordSum - this.#superfluousSum) | 0;
-    this.#superfluous = [];
-    this.#superfluousSum = 0;
+  /**
+   * Removes those of the visited records that are not kept. Stops after a read that had to wait for the disk, and
+   * returns false if some are left.
+   */
+  remove(): boolean {
+    const state = this.#state;
+    const { slowReads } = state.backend;
+    let count = 0;
+    for (const { keys, sum } of this.#superfluous) {
+      if (state.backend.slowReads > slowReads) break;
+      state.backend.deleteRecords(keys);
+      this.#removed += keys.length;
+      state.recordSum = (state.recordSum - sum) | 0;
+      count++;
+    }
+    this.#superfluous.splice(0, count);
+    return this.#superfluous.length === 0;
   }
 
   /** Ends its transaction. A later step begins another one. */
@@ -140,9 +162,11 @@ export class RecordSweep {
     const kv = leaf.value(index);
     this.#hasher.add(key, kv);
     if (!this.#kept.has(main, sub)) {
+      if (leaf !== this.#thinned || this.#superfluous.length === 0) this.#superfluous.push({ keys: [], sum: 0 });
+      const ofLeaf = this.#superfluous.at(-1) as Superfluous;
       // A copy, because the leaf's memory is reused.
-      this.#superfluous.push(key.slice());
-      this.#superfluousSum = (this.#superfluousSum + crc32c(kv, crc32c(key))) | 0;
+      ofLeaf.keys.push(key.slice());
+      ofLeaf.sum = (ofLeaf.sum + crc32c(kv, crc32c(key))) | 0;
       if (leaf !== this.#thinned) this.#thinnedBytes += leaf.bytes.length;
       this.#thinned = leaf;
     }
