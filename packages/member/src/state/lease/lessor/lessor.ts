@@ -293,7 +293,8 @@ export class Lessor implements LeaseKeeper {
 
   /** @throws LeaseError `lease-not-found` */
   attach(leaseId: bigint, key: string): void {
-    attachKey(this.#leaseByKey, this.#require(leaseId), key);
+    const lease = this.#require(leaseId);
+    attachKey(this.#leaseByKey, lease, key);
   }
 
   detach(leaseId: bigint, key: string): void {
