@@ -173,8 +173,7 @@ export class CallCheck {
     const states = isLocal ? all : this.#fresh(all);
     if (states.length === 0)
       throw new Violation('no stale answer', `m${this.#member.id} lacks ${this.#committedIndex}`);
-    // As in etcd, the keys of a lease change one by one while a large request is applied.
-    if (exchange.name.startsWith('Lease') && this.#member.state.backend.unfinishedChange) return undefined;
+    if (this.#meetsMovingKeys(exchange)) return undefined;
     // A caller that has lost a permission must not see what was written since.
     const seen = readOf(exchange)
       ? ((exchange.response as { header?: { revision: number } }).header?.revision ?? 0)
@@ -187,6 +186,11 @@ export class CallCheck {
     const callerIn = (state: ModelState) => this.#callerIn(state);
     const { minTtlSeconds } = this.#member.state.lessor;
     return problemOfRead(this.#cluster, exchange, { own: states, latest, isChanging, callerIn, minTtlSeconds });
+  }
+
+  /** As in etcd, the keys of a lease change one by one while a large request is applied. The model lacks that entry. */
+  #meetsMovingKeys({ name }: Exchange): boolean {
+    return name.startsWith('Lease') && this.#member.state.backend.unfinishedChange !== undefined;
   }
 
   #checkError(exchange: Exchange, error: unknown, states: ModelStep[]): string | undefined {
@@ -207,6 +211,7 @@ export class CallCheck {
       );
     }
     if (code === 'invalid-auth-token') return this.#mayBeInvalid(all);
+    if (code === 'permission-denied' && this.#meetsMovingKeys(exchange)) return true;
     if (name === 'Downgrade' && code.includes('downgrade')) {
       return this.#fresh(all).some((state) => refusalOfDowngrade(request, state) === code);
     }
