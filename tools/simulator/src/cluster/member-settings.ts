@@ -19,7 +19,7 @@ export function memberSettings(
   return {
     name: machine.name,
     clientUrls: [`http://${machine.name}:2379`],
-    peerUrls: [machine.url],
+    peerUrls: initialCluster.members.get(machine.name) ?? [machine.url],
     initialCluster,
     auth: {
       tokens: settings.signedTokens > 0 ? simulatedSignedTokens : { simpleTtlMs: settings.tokenTtlMs },
