@@ -79,6 +79,8 @@ export class SimulatedMember {
   hadFailingReads = false;
   /** Whether pages of its database were damaged, which it must repair by itself. */
   hasDamagedPages = false;
+  /** The process that ran when that last happened. */
+  pagesDamagedIn: Life | undefined;
   /** Whether its disk was emptied or taken away, or its log damaged, and it has not come back from that. */
   hasLostDisk = false;
   /** What its files were last opened with. */
@@ -289,6 +291,8 @@ export class SimulatedMember {
     else if (this.#cluster.mayStop && String(error).includes('found data inconsistency')) return;
     else if (this.isLeaving || tooEarlyToJoin.test(String(error))) return;
     else if (this.hasDamagedPages && String(error).includes('no other member has sent its own')) return;
+    // A start fetches only once, so it stops if the fetched database is hit too. The next one repairs that.
+    else if (this.pagesDamagedIn === life && String(error).includes('repair its database at each start')) return;
     // A read that failed before the process began its repair is still the cause.
     else if (this.hadFailingReads && /cannot read \S+: injected failure/.test(String(error))) return;
     else if (!life.hadDiskFault) this.#cluster.violations.addError('a member starts again', error);

@@ -42,6 +42,7 @@ export class BadDisks {
     return () => {
       if (!this.#mayDamage(machine)) return;
       machine.hasDamagedPages = true;
+      machine.pagesDamagedIn = machine.life;
       if (random.oneIn(4)) machine.crash('some', 'pages of its database are damaged');
       for (const path of disk.paths().filter((each) => /\/snap\/db(\.fetched)?$/.test(each))) {
         // Often enough to hit pages in use.
