@@ -25,6 +25,7 @@ export class ConsistentIndex {
   index = 0;
   term = 0;
   confState: ConfState | undefined;
+  readonly #left = new WeakMap<Backend, Pick<ConsistentIndex, 'index' | 'term' | 'confState'>>();
 
   /** Loads the values from a database. */
   restore(backend: Pick<Backend, 'get'>): void {
@@ -34,13 +35,17 @@ export class ConsistentIndex {
     this.confState = confState && decodeConfState(new TextDecoder().decode(confState));
   }
 
+  /** Call it before `restore`. The old database may still commit, and be kept, so it keeps the present values. */
+  leave(old: Backend): void {
+    this.#left.set(old, { index: this.index, term: this.term, confState: this.confState });
+  }
+
   /** Writes the values into the open transaction. Call it before each commit. */
   save(backend: Backend): void {
-    if (this.index === 0) return;
-    backend.put('meta', indexKey, encodeCounter(this.index));
-    backend.put('meta', termKey, encodeCounter(this.term));
-    if (this.confState) {
-      backend.put('meta', confStateKey, new TextEncoder().encode(encodeConfState(this.confState)));
-    }
+    const { index, term, confState } = this.#left.get(backend) ?? this;
+    if (index === 0) return;
+    backend.put('meta', indexKey, encodeCounter(index));
+    backend.put('meta', termKey, encodeCounter(term));
+    if (confState) backend.put('meta', confStateKey, new TextEncoder().encode(encodeConfState(confState)));
   }
 }

@@ -129,3 +129,34 @@ it('keys, leases, users and alarms switch to a received database at the same mom
   expect([...seen]).toEqual([before, `,1,${given.auth.revision},true`]);
   expect(state.lessor.leaseOf('leased')).toBe(7n);
 });
+
+it('a database that was replaced keeps its own index if it commits once more', async () => {
+  const cluster = await TestCluster.started(1);
+  const [only] = cluster.members as [TestMember];
+  const { state } = only.member;
+  await save((await cluster.finish(state.copy())).database, only.disk, '/data/received');
+  await only.put('a', '1');
+  const { backend: old, consistentIndex } = state;
+  const { index } = consistentIndex;
+  const inside = new ConsistentIndex();
+  state.store.onRestore(() => {
+    old.put('meta', Buffer.from('late'), Buffer.from('change'));
+    void old.forceCommit();
+    inside.restore(old);
+  });
+  await cluster.finish(state.replace(path, () => only.disk.rename('/data/received', path)));
+  expect([inside.index, consistentIndex.index]).toEqual([index, index - 1]);
+});
+
+it('nothing switches to a database of a newer cluster', async () => {
+  const cluster = await TestCluster.started(1);
+  const [only] = cluster.members as [TestMember];
+  const { state } = only.member;
+  state.backend.put('cluster', Buffer.from('clusterVersion'), Buffer.from('9.0.0'));
+  await save((await cluster.finish(state.copy())).database, only.disk, '/data/received');
+  await only.grant(7n, 1000);
+  const { backend } = state;
+  const replacing = state.replace(path, () => only.disk.rename('/data/received', path));
+  await expect(cluster.finish(replacing)).rejects.toThrow('9.0');
+  expect([state.backend === backend, state.lessor.has(7n)]).toEqual([true, true]);
+});

@@ -307,13 +307,15 @@ export class MemberState {
       const leases = await Lessor.read(backend, this.lessor.minTtlSeconds, this.store.sharing);
       // All in one turn, or a request could see one database's keys with the other's permissions.
       const onSwitch = () => {
+        // First, because it may refuse the database.
+        this.clusterStore.restore(backend, this.membership);
+        this.consistentIndex.leave(old);
         this.consistentIndex.restore(backend);
         allowCommits();
         this.#backend = backend;
         this.#attach(backend);
         this.lessor.restore(backend, leases);
         this.auth.restore(backend);
-        this.clusterStore.restore(backend, this.membership);
         this.alarms.restore();
       };
       await this.store.restore(backend, keys, { leases, onSwitch });

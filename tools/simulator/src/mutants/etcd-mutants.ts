@@ -27,8 +27,8 @@ export const etcdMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/member/src/state/consistent-index.ts',
-        find: 'encodeCounter(this.index));',
-        replace: 'encodeCounter(Math.max(1, this.index - 3)));',
+        find: 'encodeCounter(index));',
+        replace: 'encodeCounter(Math.max(1, index - 3)));',
       },
     ],
     scenario: {
@@ -43,8 +43,8 @@ export const etcdMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'packages/member/src/state/consistent-index.ts',
-        find: 'encodeCounter(this.index));',
-        replace: 'encodeCounter(this.index + 1));',
+        find: 'encodeCounter(index));',
+        replace: 'encodeCounter(index + 1));',
       },
     ],
     scenario: { kinds: ['kill', 'power-cut'], promises: ['a member starts again', 'state machine safety'] },

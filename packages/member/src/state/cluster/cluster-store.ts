@@ -64,9 +64,11 @@ export class ClusterStore {
   /**
    * Switches to a database and loads everything from it.
    *
-   * @throws FatalMemberError if the cluster is at a newer version than this server
+   * @throws FatalMemberError if the cluster is at a newer version than this server. Nothing has changed then.
    */
   restore(backend: Backend, membership: Membership): void {
+    const clusterVersion = textOf(backend.get('cluster', clusterVersionKey));
+    refuseNewerCluster(clusterVersion);
     this.#backend = backend;
     const members: ClusterMember[] = [];
     backend.bucket('members').forEach((_key, value) => {
@@ -77,8 +79,7 @@ export class ClusterStore {
       removed.push(BigInt(`0x${new TextDecoder().decode(key)}`));
     });
     membership.restore(members, removed);
-    this.#clusterVersion = textOf(backend.get('cluster', clusterVersionKey));
-    refuseNewerCluster(this.#clusterVersion);
+    this.#clusterVersion = clusterVersion;
     this.#downgrade = decodeDowngrade(textOf(backend.get('cluster', downgradeKey)));
     this.#storageVersion = textOf(backend.get('meta', storageVersionKey));
   }
