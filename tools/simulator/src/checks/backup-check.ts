@@ -82,9 +82,10 @@ async function checkTakeovers(backups: Backups, history: AgreedHistory, catalog:
  * its last record is gone too.
  */
 async function lacksStamp(backups: Backups, catalog: Catalog): Promise<boolean> {
-  const { target, unloggedAt, dropsWholeLog, orphaned } = backups;
-  if (orphaned.has(catalog.timeline.id)) return true;
+  const { target, unloggedAt, dropsWholeLog, orphaned, droppedIndex } = backups;
   const end = await readEnd(catalog, { target, format: { compression: compressionNow } });
+  const stampIndex = end?.summary?.stamp?.index ?? Number.POSITIVE_INFINITY;
+  if (orphaned.has(catalog.timeline.id) && stampIndex <= droppedIndex) return true;
   if (end === undefined || end.segment.to <= 1 || !(dropsWholeLog || unloggedAt.has(end.segment.to))) return false;
   return end.summary?.stamp === undefined || end.summary.stamp.isStale === true;
 }

@@ -16,6 +16,7 @@ import {
   rangesOf,
   readOf,
 } from '../model/api.ts';
+import { isAdministrator } from '../model/auth-model.ts';
 import { show } from '../model/compare-response.ts';
 import { codeOf, refusalOf } from '../model/refusal.ts';
 import type { ModelState, ModelStep } from '../model/state-model.ts';
@@ -211,7 +212,10 @@ export class CallCheck {
       );
     }
     if (code === 'invalid-auth-token') return this.#mayBeInvalid(all);
-    if (code === 'permission-denied' && this.#meetsMovingKeys(exchange)) return true;
+    if (code === 'permission-denied' && name !== 'LeaseGrant' && this.#meetsMovingKeys(exchange)) {
+      const isRestricted = (state: ModelState) => !isAdministrator(state.auth, this.#callerIn(state) ?? nobody);
+      if (all.some(isRestricted)) return true;
+    }
     if (name === 'Downgrade' && code.includes('downgrade')) {
       return this.#fresh(all).some((state) => refusalOfDowngrade(request, state) === code);
     }

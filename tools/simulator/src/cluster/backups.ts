@@ -29,7 +29,7 @@ export class Backups {
    */
   readonly forgottenAt: number[] = [];
   /**
-   * The revisions at which a member started, took over a database, or was alone and so kept no entries for others. Its
+   * The revisions at which a member started, took over a database, or recorded a snapshot while it was alone. Its
    * log may have had no request then.
    */
   readonly unloggedAt: Set<number> = new Set();
@@ -41,6 +41,8 @@ export class Backups {
   readonly timelines: Map<string, boolean> = new Map();
   /** The timelines whose last segment is by a member that was removed before the others had to copy its stamps. */
   readonly orphaned: Set<string> = new Set();
+  /** The last entry that a log lacked when its member began a timeline. */
+  droppedIndex = 0;
   readonly #lastSegments = new Map<string, { readonly memberId: bigint; readonly atMs: number }>();
   /** The timelines in the order in which they got data, again after each change to another. */
   readonly #written: string[] = [];
@@ -79,12 +81,16 @@ export class Backups {
   /** A member has applied a request, and has not counted its entry yet. */
   applied(member: Member): void {
     if (!this.states.has(member.appliedIndex + 1)) this.#record(member.appliedIndex + 1, member);
-    const { membership, store } = member.state;
-    if (membership.list().length === 1) this.unloggedAt.add(store.revision);
+    const { membership } = member.state;
     for (const [timeline, { memberId, atMs }] of this.#lastSegments) {
       const isSoon = this.#clock.monotonicMs() - atMs < stampsCopiedAfterMs;
       if (isSoon && membership.removedIds().includes(memberId)) this.orphaned.add(timeline);
     }
+  }
+
+  /** An only member keeps no entries behind a snapshot. */
+  recordedSnapshot({ state: { membership, store } }: Member): void {
+    if (membership.list().length === 1) this.unloggedAt.add(store.revision);
   }
 
   #record(index: number, { state: { backend, store } }: Member): void {
@@ -125,6 +131,9 @@ export class Backups {
         this.orphaned.delete(timeline);
       }
       if (!this.timelines.has(timeline)) {
+        let dropped = member.appliedIndex;
+        while (dropped > 0 && member.requestAt(dropped) !== undefined) dropped--;
+        this.droppedIndex = Math.max(this.droppedIndex, dropped);
         // While one leader begins a timeline, another may continue the last one, or begin one with the same number. A
         // writer settles that with another one, and with a second if objects arrive late again.
         const numbers = this.#written.map((id) => Number.parseInt(id, 10));

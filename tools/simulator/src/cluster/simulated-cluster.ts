@@ -222,6 +222,7 @@ export class SimulatedCluster implements MachineHost {
     const { member } = machine;
     if (member && event === 'a snapshot is accepted')
       this.violations.guard(() => this.applies.replacing(machine.name, member));
+    if (member && event === 'a snapshot is recorded') this.backups?.recordedSnapshot(member);
     if (member) this.#commits.happened(machine.name, member, event);
     for (const listener of this.onEvent) listener(machine, event);
   }
