@@ -1,9 +1,11 @@
 import { pause } from '@quorate/ports';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { readEnd } from './ancestry/own-timeline.ts';
 import { newestKnown, readCatalogs } from './catalog/catalog.ts';
 import { headName, suspectNoteName } from './catalog/names.ts';
+import { DatabaseView } from './source/database-view.ts';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
-import { clusterId } from './testdata/small-cluster.ts';
+import { clusterId, compressionNow } from './testdata/small-cluster.ts';
 
 const listingSeconds = 20;
 
@@ -99,4 +101,24 @@ describe.each([
     await continueFirstTimeline(cluster);
     await expectRestoreToAsk(cluster);
   });
+});
+
+it('a segment has its own stamp although the log is dropped while its records are read', async () => {
+  const cluster = await LoggedCluster.create();
+  cluster.put('key', '');
+  const { addRecords } = DatabaseView.prototype;
+  using _dropping = vi.spyOn(DatabaseView.prototype, 'addRecords').mockImplementation(function (
+    this: DatabaseView,
+    ...given
+  ) {
+    cluster.requestAt = () => undefined;
+    return addRecords.apply(this, given);
+  });
+  const writer = cluster.start();
+  await cluster.clock.advance(1000);
+  writer.stop();
+  const [catalog] = await readCatalogs(cluster.target);
+  const reading = { target: cluster.target, format: { compression: compressionNow } };
+  const end = await readEnd(catalog ?? expect.fail(), reading);
+  expect(end?.summary?.stamp).toEqual({ index: cluster.appliedIndex, crc: expect.any(Number) });
 });

@@ -40,6 +40,8 @@ export async function readBatch(
   const view = await ((!isExact && source.openWithState?.(start.revision)) || source.open(start.revision));
   try {
     marks.note(source);
+    // Now, because a snapshot may empty the log while the records are read.
+    const stamp = source.stamp?.();
     if (view.step === undefined && !(await continuesTail(view, tail))) return 'diverged';
     const entries = new EntryBlocks();
     if (tail.lastRecord !== undefined) entries.add(entryKind.record, tail.lastRecord.key, tail.lastRecord.value);
@@ -63,7 +65,7 @@ export async function readBatch(
       marks: marks.between(start, state.end, tail.mark).map((mark) => settled(mark, state.end, view)),
       compactions: [{ ...start, compactRevision: tail.compactRevision }, ...state.compactions],
       gaps: hasGap ? [{ start, end: state.end, isClosed: state.isKnown }] : [],
-      stamp: source.stamp?.() ?? (tail.stamp && hasChanges ? { ...tail.stamp, isStale: true } : tail.stamp),
+      stamp: stamp ?? (tail.stamp && hasChanges ? { ...tail.stamp, isStale: true } : tail.stamp),
       follows: tail.stamp,
       rivals: tail.rivals,
       chosen: tail.chosen,
