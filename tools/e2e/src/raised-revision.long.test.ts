@@ -124,6 +124,8 @@ it('a forced start from a survivor that was behind tells a watcher, and etcd sta
   const members = [source, m2, m3];
   // etcd founds it, so that it can go back to etcd.
   await serve(members, members);
+  // If a founder was late, the cluster has no version of its own until the leader looks again.
+  await m2.log.waitFor('holding the cluster version', 30_000);
   await put(m2, 'kept');
   await m2.stop('SIGKILL');
   const lost = await vi.waitFor(() => put(source, 'lost'), { timeout: 30_000 });

@@ -72,9 +72,13 @@ it('a member with other data is refused, also by one that joined later, and the 
   joiner.start([...members, joiner], 'existing');
   await joiner.ready();
   await restore(m3, members, 'two');
+  // m3 exits as soon as the voters have answered, which may be before the joiner has called it.
+  for (const voter of [m1, m2]) voter.signal('SIGSTOP');
   m3.restart();
+  await joiner.log.waitFor(differ, 30_000).finally(() => {
+    for (const voter of [m1, m2]) voter.signal('SIGCONT');
+  });
   await expectRefused(m3);
-  expect(joiner.log.raw.join('\n')).toContain(differ);
 
   await restore(m3, members, 'one');
   m3.restart();
