@@ -253,7 +253,7 @@ export class BackupWriter {
     if (!this.#options.isResponsible()) {
       if (this.#state.is !== 'following') this.#step({ is: 'deposed' });
       [this.#expired, this.#coveredMs] = [undefined, undefined];
-      source.release?.(marks.forgetOlderThan(nowMs - takeoverMsMax) - 1);
+      source.release?.(Math.max(marks.forgetOlderThan(nowMs - takeoverMsMax), this.#saved.revision) - 1);
       this.#rivals.forget();
       this.#known?.learn();
       this.#saved.follow();

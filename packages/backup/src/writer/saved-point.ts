@@ -42,6 +42,10 @@ export class SavedPoint {
     });
   }
 
+  get revision(): number {
+    return this.#position.revision;
+  }
+
   /** What a follower reports as missing, in milliseconds. */
   get lateMs(): number | undefined {
     return this.#isLate && this.#ageMs >= patienceMs ? this.#ageMs : undefined;
