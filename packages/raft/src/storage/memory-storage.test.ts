@@ -108,3 +108,15 @@ describe('a storage in memory', () => {
     expect(storage.initialState()).toEqual({ hardState: { term: 4, vote: 2n, commit: 5 }, confState: members([1]) });
   });
 });
+
+it('committed entries stay the ones that were appended until they may be packed', () => {
+  const storage = new MemoryStorage();
+  const entries = [1, 2, 3].map((index) => ({ type: 0, term: 1, index, data: new Uint8Array(100_000).fill(index) }));
+  storage.append(entries);
+  storage.packsUpTo = 1;
+  storage.setHardState({ term: 1, vote: 0n, commit: 3 });
+  const read = storage.entries(1, 4, Number.POSITIVE_INFINITY);
+  expect(read.map(({ data }, at) => data === entries[at]?.data)).toEqual([false, true, true]);
+  expect(read.map(({ data }) => data[99_999])).toEqual([1, 2, 3]);
+  expect(storage.packedIndex).toBe(1);
+});

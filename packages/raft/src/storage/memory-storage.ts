@@ -18,6 +18,11 @@ function emptyConfState(): ConfState {
  * disk: write each Ready to disk first and then here.
  */
 export class MemoryStorage implements Storage {
+  /**
+   * Committed entries are packed only up to this index. Keep it at the last applied one, or an entry that waits to be
+   * applied is copied out again.
+   */
+  packsUpTo: number = Number.POSITIVE_INFINITY;
   #hardState: HardState = { term: 0, vote: none, commit: 0 };
   #snapshot: RaftSnapshot = {
     data: emptyBytes,
@@ -111,8 +116,9 @@ export class MemoryStorage implements Storage {
     this.#hardState = hardState;
     const { packedIndex } = this;
     let offset = this.#endOf(packedIndex);
-    if (this.#endOf(hardState.commit) - offset < unpackedLogBytes.max) return;
-    for (const entry of this.#entries.splice(0, hardState.commit - packedIndex)) {
+    const last = Math.min(hardState.commit, this.packsUpTo);
+    if (last <= packedIndex || this.#endOf(last) - offset < unpackedLogBytes.max) return;
+    for (const entry of this.#entries.splice(0, last - packedIndex)) {
       this.#packed.push(entry, offset);
       offset += entry.data.length;
     }

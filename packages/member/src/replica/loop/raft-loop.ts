@@ -108,6 +108,7 @@ export class RaftLoop {
     this.#hardState = options.node.basicStatus().hardState;
     this.#loggedCommit = this.#hardState.commit;
     this.#storage = options.storage;
+    this.#storage.packsUpTo = 0;
     const { failpoints, storage } = options;
     this.#failpoints = failpoints;
     this.#invariants = new LogInvariants(options.log, storage.initialState().hardState, storage.lastIndex());
@@ -331,6 +332,7 @@ export class RaftLoop {
     assert((entries.at(-1)?.index ?? 0) <= this.#hardState.commit, 'only committed entries are applied');
     const applied = () => {
       this.#received.applied(entries);
+      this.#storage.packsUpTo = entries.at(-1)?.index ?? this.#storage.packsUpTo;
       for (const response of responses) this.#step(response);
     };
     if (this.#applying.applyNow(entries)) {
