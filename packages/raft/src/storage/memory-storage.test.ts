@@ -111,7 +111,7 @@ describe('a storage in memory', () => {
 
 it('committed entries stay the ones that were appended until they may be packed', () => {
   const storage = new MemoryStorage();
-  const entries = [1, 2, 3].map((index) => ({ ...entry(index, 1), data: new Uint8Array(100_000).fill(index) }));
+  const entries = [1, 2, 3].map((index) => ({ ...entry(1, index), data: new Uint8Array(100_000).fill(index) }));
   storage.append(entries);
   storage.packsUpTo = 1;
   storage.setHardState({ term: 1, vote: 0n, commit: 3 });
