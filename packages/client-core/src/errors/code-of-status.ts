@@ -10,6 +10,9 @@ export interface CallStatus {
 const knownTexts: ReadonlyMap<string, EtcdErrorCode> = new Map<string, EtcdErrorCode>([
   ...Object.entries(serverErrorCodes),
   ['raft proposal dropped', 'proposal-dropped'],
+  // Go's errors. etcd 3.4 sends them with the status Unknown, if the call's deadline passes there first.
+  ['context deadline exceeded', 'timeout'],
+  ['context canceled', 'canceled'],
 ]);
 
 /** Codes by gRPC status, for messages that are not etcd's. */

@@ -20,6 +20,8 @@ describe('the code of an error', () => {
     [12, 'unknown service', 'unimplemented'],
     [2, 'something new', 'unknown'],
     [2, 'raft proposal dropped', 'proposal-dropped'],
+    [2, 'context deadline exceeded', 'timeout'],
+    [2, 'context canceled', 'canceled'],
   ] as const)('of status %i and a text that is not in the list: %s', (code, details, expected) => {
     expect(codeOfStatus({ code, details })).toBe(expected);
   });
