@@ -1,24 +1,52 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 
-it('a follower keeps only the changes that the leader has not stored', async () => {
+async function leaderAndFollower() {
   const cluster = await LoggedCluster.create();
-  const { clock, store } = cluster;
   const leader = cluster.start();
   cluster.restart();
   const release = vi.spyOn(cluster.source, 'release');
-  const follower = cluster.start({ isResponsible: () => false });
-  const writeFor = async (seconds: number) => {
-    for (let count = 0; count < seconds; count++) {
-      cluster.put('key', `${count}`);
-      await clock.advance(1000);
-    }
-  };
-  await writeFor(60);
-  expect(release.mock.lastCall?.[0]).toBeGreaterThan(store.revision - 30);
+  const role = { isElected: false };
+  const follower = cluster.start({ isResponsible: () => role.isElected });
+  onTestFinished(() => {
+    for (const writer of [leader, follower]) writer.stop();
+  });
+  await cluster.write(60);
+  return { cluster, leader, role, released: () => release.mock.lastCall?.[0] };
+}
+
+it('a follower keeps only the changes that the leader has not stored, and can take over with them', async () => {
+  const { cluster, leader, role, released } = await leaderAndFollower();
+  expect(released()).toBeGreaterThan(cluster.store.revision - 30);
   leader.stop();
-  const stored = store.revision;
-  await writeFor(120);
-  expect(release.mock.lastCall?.[0]).toBeLessThan(stored);
-  follower.stop();
+  const stored = cluster.store.revision;
+  await cluster.write(60);
+  cluster.setRole('late');
+  await cluster.write(60);
+  const { content, store } = cluster;
+  const { revision } = store;
+  expect(released()).toBeLessThan(stored);
+  cluster.forgetPast();
+  role.isElected = true;
+  await cluster.write(20);
+  expect((await cluster.restore({ revision })).content).toEqual(content);
+});
+
+it('it keeps those of a segment whose stamp is stale, which a clone may have written', async () => {
+  const { cluster, released } = await leaderAndFollower();
+  const { requestAt, appliedIndex } = cluster;
+  cluster.requestAt = (index) => (index <= appliedIndex ? requestAt(index) : undefined);
+  // A stamp is looked for among the last few entries.
+  await cluster.write(30);
+  const { revision } = cluster.store;
+  await cluster.write(60);
+  expect(released()).toBeLessThan(revision);
+});
+
+it('it drops nothing of a revision that it is still applying', async () => {
+  const { cluster, released } = await leaderAndFollower();
+  const { revision } = cluster.store;
+  vi.spyOn(cluster.source, 'revision', 'get').mockReturnValue(revision);
+  await cluster.write(60);
+  expect(released()).toBeLessThan(revision);
 });

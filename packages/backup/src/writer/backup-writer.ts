@@ -253,7 +253,8 @@ export class BackupWriter {
     if (!this.#options.isResponsible()) {
       if (this.#state.is !== 'following') this.#step({ is: 'deposed' });
       [this.#expired, this.#coveredMs] = [undefined, undefined];
-      source.release?.(Math.max(marks.forgetOlderThan(nowMs - takeoverMsMax), this.#saved.revision) - 1);
+      const shipped = Math.min(this.#saved.shippedRevision, source.revision);
+      source.release?.(Math.max(marks.forgetOlderThan(nowMs - takeoverMsMax), shipped) - 1);
       this.#rivals.forget();
       this.#known?.learn();
       this.#saved.follow();

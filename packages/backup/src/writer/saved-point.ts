@@ -24,6 +24,8 @@ const stampsEveryMs = 60_000;
 export class SavedPoint {
   /** Since when there has been a later position, by the monotonic clock; undefined if there is none. */
   unsavedSinceMs: number | undefined;
+  /** Where the next writer would go on: the end of the newest segment, if this member has applied all of it. */
+  shippedRevision = 0;
   readonly #context: WriterContext;
   #position: Position = { revision: 0, step: 0 };
   /** The head that was last found to be this cluster's. */
@@ -40,10 +42,6 @@ export class SavedPoint {
       const wallMs = memory.value.unsavedSinceMs;
       if (wallMs !== undefined) this.unsavedSinceMs = clock.monotonicMs() - Math.max(0, clock.wallMs() - wallMs);
     });
-  }
-
-  get revision(): number {
-    return this.#position.revision;
   }
 
   /** What a follower reports as missing, in milliseconds. */
@@ -106,7 +104,10 @@ export class SavedPoint {
       if (!(isInLog ?? head.timeline.id === context.memory.value.timelineId)) return false;
       this.#headName = headName(head.timeline);
       if (isInLog) context.memory.update({ timelineId: head.timeline.id });
-      this.#learn(head.segment.end);
+      const { end } = head.segment;
+      // A clone may have written a segment with a stale stamp.
+      if (!head.stamp.isStale && end.revision <= context.source.revision) this.shippedRevision = end.revision;
+      this.#learn(end);
       return true;
     };
     const isKnown = this.#headName !== undefined && isOwn(await readHead(context, this.#headName));
