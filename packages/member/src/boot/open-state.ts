@@ -60,6 +60,7 @@ function raftStorage({ snapshot, hardState, entries }: BootedLog, state: MemberS
     storage.applySnapshot({ data: new Uint8Array(0), metadata: { index, term, confState: confStateOf(state) } });
   }
   storage.append(entries);
+  storage.packsUpTo = consistentIndex.index;
   if (consistentIndex.index > hardState.commit) mark('a database is ahead of the commit index in the log');
   // The commit index is not synced on its own, but everything in the database was committed.
   storage.setHardState({ ...hardState, commit: Math.max(hardState.commit, consistentIndex.index) });

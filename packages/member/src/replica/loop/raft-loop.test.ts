@@ -219,6 +219,24 @@ describe('the raft loop', () => {
     expect(steps).toEqual(['record', 'apply', 'install']);
   });
 
+  it('lets the storage pack committed entries only once they are applied', async () => {
+    const entries = [1, 2].map((index) => Entry.create({ term: 1, index, data: new Uint8Array(100_000) }));
+    const work = appendWork([], respond(2));
+    work.messages = [RaftMessage.create({ to: localApplyThread, entries: entries.slice(0, 1) })];
+    const { clock, storage, delegate, turn } = setUp([work]);
+    const room = new Promise<void>((resolve) => clock.setTimer(5, resolve));
+    delegate.roomToApply = () => (clock.monotonicMs() < 5 ? room : undefined);
+    const packedIndex = () => {
+      storage.setHardState({ term: 1, vote: 0n, commit: 2 });
+      return storage.packedIndex;
+    };
+    storage.append(entries);
+    await turn();
+    expect(packedIndex()).toBe(0);
+    await clock.advance(10);
+    expect(packedIndex()).toBe(1);
+  });
+
   it('stops rather than send an acknowledgement that has not waited for its append', () => {
     const work = appendWork([Entry.create({ term: 1, index: 1 })], respond(1));
     const { sent, loop } = setUp([{ ...work, messages: [...work.messages, { ...respond(1), term: 1 }] }]);
