@@ -25,6 +25,7 @@ const mutated = [
 export const searches: readonly Search[] = [
   { name: 'members', command: simulate('--seeds 40') },
   { name: 'sdk', command: simulate('--seeds 10 --workload sdk') },
+  { name: 'updates', command: simulate('--seeds 10 --workload updates') },
   { name: 'proxy', command: simulate('--seeds 10 --workload proxy') },
   { name: 'backups', command: simulate('--seeds 4 --with backups=1') },
   {

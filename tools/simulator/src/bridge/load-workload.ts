@@ -7,6 +7,7 @@ import type { Workload, WorkloadKind } from './workload.ts';
 const workloads: Partial<Record<Settings['workload'], () => Promise<{ readonly workload: WorkloadKind }>>> = {
   proxy: () => import('../proxy/proxy-workload.ts'),
   sdk: () => import('../applications/applications.ts'),
+  updates: () => import('../large-updates/large-updates.ts'),
 };
 
 /** What all workloads leave out: users, the loss of a cluster, and checks that cost time and concern members only. */

@@ -10,7 +10,7 @@ export interface WorkloadParts {
   readonly observed: Observed;
 }
 
-/** Programs that use the cluster over gRPC, beside the clients that the settings ask for. */
+/** Programs that use the cluster, beside the clients that the settings ask for. */
 export interface Workload {
   start(): void;
   /** Called when the faults have ended and the cluster serves again. Stops the programs, and makes the last checks. */

@@ -91,6 +91,7 @@ export const fixedSeeds: readonly RunOptions[] = [
   ),
   ...Object.values(rare).flatMap((run) => from(1, 5).map((seed) => ({ seed, ...run }))),
   ...runs(from(1, 4), { workload: 'sdk' }),
+  ...runs(from(1, 3), { workload: 'updates' }),
   ...runs(from(1, 4), { largeValues: 4 }),
   ...runs(from(700000, 30)),
 ];

@@ -43,7 +43,7 @@ export const usage = `usage: npm run simulate -- [--seeds N] [--budget 60s] [--s
   --kinds A,B   faults of these kinds only: ${faultKinds.join(', ')}
   --with A=1,…  settings in place of the seed's own, such as members=5,preVote=false;
                 backupDays=30 runs a month of continuous backups instead
-  --workload W  sdk or proxy: runs the real SDK or gRPC proxy against the members
+  --workload W  sdk or proxy: runs the real SDK or gRPC proxy against the members; updates: counts leaks of memory
   --jobs N      so many seeds at a time, each in a process of its own (default 1)
   --trace       print the run event by event
   --no-shrink   do not look for a smaller set of faults that fails

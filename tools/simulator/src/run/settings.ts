@@ -27,7 +27,7 @@ export const leaseDrills = [
   'large deletion',
 ] as const;
 
-export const workloadNames = ['default', 'sdk', 'proxy'] as const;
+export const workloadNames = ['default', 'sdk', 'proxy', 'updates'] as const;
 
 /** Everything about a run except its faults. The seed decides all of it. */
 export interface Settings {
