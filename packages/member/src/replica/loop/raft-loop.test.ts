@@ -221,8 +221,8 @@ describe('the raft loop', () => {
 
   it('lets the storage pack committed entries only once they are applied', async () => {
     const entries = [1, 2].map((index) => Entry.create({ term: 1, index, data: new Uint8Array(100_000) }));
-    const work = appendWork([], respond(2));
-    work.messages = [RaftMessage.create({ to: localApplyThread, entries: entries.slice(0, 1) })];
+    const messages = [RaftMessage.create({ to: localApplyThread, entries: entries.slice(0, 1) })];
+    const work = { ...appendWork([], respond(2)), messages };
     const { clock, storage, delegate, turn } = setUp([work]);
     const room = new Promise<void>((resolve) => clock.setTimer(5, resolve));
     delegate.roomToApply = () => (clock.monotonicMs() < 5 ? room : undefined);
