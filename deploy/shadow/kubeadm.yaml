@@ -17,7 +17,7 @@ spec:
   terminationGracePeriodSeconds: 90
   containers:
     - name: shadow
-      image: ghcr.io/quorate/quorate:0.4.0
+      image: ghcr.io/quorate/quorate:0.5.0
       command:
         - quoratectl
         - shadow

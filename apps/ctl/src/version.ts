@@ -1,2 +1,2 @@
 /** As in package.json, which is not available to a bundle. `npm run release:version` writes both. */
-export const version = '0.4.0';
+export const version = '0.5.0';

@@ -1,7 +1,7 @@
 import { etcdVersion } from '@quorate/protocol/conventions';
 
 /** The version in package.json, which is not available to a bundle. `npm run release:version` writes both. */
-const packageVersion = '0.4.0';
+const packageVersion = '0.5.0';
 
 /** Quorate's own version. */
 export function quorateVersion(): string {
