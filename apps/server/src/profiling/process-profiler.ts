@@ -45,6 +45,9 @@ export class ProcessProfiler {
       await this.#session.post('Profiler.start');
       await elapsed(durationMs, signal);
       const { profile } = await this.#session.post('Profiler.stop');
+      // The first sample covers the start of the profiler, which lists all compiled code, and can take a second.
+      profile.samples?.shift();
+      const startUs = profile.startTime + (profile.timeDeltas?.shift() ?? 0);
       return encodeProfile({
         quantities: [
           ['samples', 'count'],
@@ -53,7 +56,7 @@ export class ProcessProfiler {
         samples: cpuSamples(profile),
         period: cpuIntervalUs * 1000,
         endedAt: new Date(),
-        durationMs: (profile.endTime - profile.startTime) / 1000,
+        durationMs: (profile.endTime - startUs) / 1000,
       });
     } finally {
       this.#isBusy = false;
