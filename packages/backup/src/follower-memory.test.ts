@@ -32,7 +32,11 @@ it('a follower keeps only the changes that the leader has not stored, and can ta
   expect((await cluster.restore({ revision })).content).toEqual(content);
 });
 
-it('it keeps those of a segment whose stamp is stale, which a clone may have written', async () => {
+it.each([true, false])('it keeps those under a stale stamp, which may be of a clone; marked: %s', async (isMarked) => {
+  const { stringify } = JSON;
+  const marked = (value: unknown) =>
+    stringify(value, (key, part) => (key === 'isStale' && !isMarked ? undefined : part));
+  using _ = vi.spyOn(JSON, 'stringify').mockImplementation(marked);
   const { cluster, released } = await leaderAndFollower();
   const { requestAt, appliedIndex } = cluster;
   cluster.requestAt = (index) => (index <= appliedIndex ? requestAt(index) : undefined);

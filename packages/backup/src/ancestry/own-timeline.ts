@@ -100,11 +100,14 @@ export async function readSegmentEnd(timeline: Timeline, segment: Segment, readi
   return { timeline, segment, summary: summary && withStaleMark(summary), lastRecord };
 }
 
-/** 0.4.0 marks no stamp as stale. One from before the segment's own changes is. */
 function withStaleMark(summary: Summary): Summary {
-  const { stamp, start, end } = summary;
-  const isStale = stamp !== undefined && stamp.index <= start.step && end.revision > start.revision;
-  return isStale ? { ...summary, stamp: { ...stamp, isStale } } : summary;
+  const { stamp } = summary;
+  return stamp && isStale(stamp, summary) ? { ...summary, stamp: { ...stamp, isStale: true } } : summary;
+}
+
+/** 0.4.0 marks no stamp as stale. One from before the segment's own changes is. */
+export function isStale(stamp: LogStamp, { start, end }: Pick<Summary, 'start' | 'end'>): boolean {
+  return stamp.isStale === true || (stamp.index <= start.step && end.revision > start.revision);
 }
 
 export async function relationTo(own: Member, end: SegmentEnd): Promise<Relation> {

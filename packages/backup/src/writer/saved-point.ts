@@ -1,4 +1,4 @@
-import { findOwnTimeline, learnStamps } from '../ancestry/own-timeline.ts';
+import { findOwnTimeline, isStale, learnStamps } from '../ancestry/own-timeline.ts';
 import { readOutlines, segmentCountOf } from '../catalog/catalog.ts';
 import { headName } from '../catalog/names.ts';
 import { isBefore, type Position } from '../catalog/position.ts';
@@ -106,7 +106,8 @@ export class SavedPoint {
       if (isInLog) context.memory.update({ timelineId: head.timeline.id });
       const { end } = head.segment;
       // A clone may have written a segment with a stale stamp.
-      if (!head.stamp.isStale && end.revision <= context.source.revision) this.shippedRevision = end.revision;
+      const isApplied = !isStale(head.stamp, head.segment) && end.revision <= context.source.revision;
+      if (isApplied) this.shippedRevision = end.revision;
       this.#learn(end);
       return true;
     };
