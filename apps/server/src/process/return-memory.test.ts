@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { expect, it, vi } from 'vitest';
 import { unusedMemoryWatch } from './return-memory.ts';
 
@@ -13,4 +14,13 @@ it.each([
   const note = unusedMemoryWatch(trim);
   for (const mebibytes of looks) note(mebibytes * 1024 ** 2);
   expect(trim).toHaveBeenCalledTimes(expected);
+});
+
+it.runIf(process.platform === 'linux')('huge pages are switched off for the process', () => {
+  const program = `import { readFileSync } from 'node:fs';
+    import { forbidHugePages } from '${import.meta.resolve('./return-memory.ts')}';
+    forbidHugePages();
+    console.log(readFileSync('/proc/self/status', 'utf8'));`;
+  const words = ['--conditions=@quorate/source', '--input-type=module', '--eval', program];
+  expect(execFileSync(process.execPath, words, { encoding: 'utf8' })).toMatch(/^THP_enabled:\s0$/m);
 });
