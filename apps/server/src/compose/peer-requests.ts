@@ -1,4 +1,5 @@
 import { type Member, MemberError, type MemberHash } from '@quorate/member';
+import { StoreError } from '@quorate/mvcc-store';
 import type { Failpoints } from '@quorate/ports';
 import { HashKVResponse, LeaseKeepAliveResponse, LeaseTimeToLiveResponse, ResponseHeader } from '@quorate/protocol';
 import { encodeMembers } from '@quorate/snapshot/cluster';
@@ -17,8 +18,7 @@ export function peerRequests(member: Member, version: () => string, failpoints?:
   const hashResponse = (hashing: Promise<MemberHash>) =>
     hashing.then(
       ({ revision, ...hashed }) => ({ ...HashKVResponse.create({ header: header(revision) }), ...hashed }),
-      // etcd answers with the error's text without its prefix.
-      (error) => Promise.reject(new PeerRequestError(400, textOf(error).replace(/^etcdserver: /, ''))),
+      (error) => Promise.reject(hashRefused(error)),
     );
   return {
     members: () => encodeMembers(state.membership.list()),
@@ -74,6 +74,12 @@ function tooLate(cause: unknown): never {
 
 function textOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
+}
+
+/** etcd answers with the error's text without its prefix. A compaction can overtake any comparison. */
+function hashRefused(cause: unknown): PeerRequestError {
+  const isRoutine = cause instanceof StoreError && cause.code === 'compacted';
+  return new PeerRequestError(400, textOf(cause).replace(/^etcdserver: /, ''), { isRoutine });
 }
 
 /** etcd members recognise refusals by these texts and retry endlessly after any other. */

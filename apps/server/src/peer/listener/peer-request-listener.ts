@@ -129,7 +129,7 @@ async function respond(
     await entry.route(request, response);
   } catch (error) {
     const refusal = refusalOf(error);
-    refusals.add(refusal, request, remoteAddress);
+    if (!refusal.isRoutine) refusals.add(refusal, request, remoteAddress);
     if (!request.complete) hangUpSoon(request, response, options.transport.clock);
     sendError(response, refusal);
   }

@@ -80,10 +80,13 @@ export class PeerRequestError extends Error {
   override readonly name = 'PeerRequestError';
   readonly peerStatus: number;
   readonly asJson: boolean;
+  /** Healthy members get this response, so it is not logged. */
+  readonly isRoutine: boolean;
 
-  constructor(peerStatus: number, message: string, options?: ErrorOptions & { asJson?: boolean }) {
+  constructor(peerStatus: number, message: string, options?: ErrorOptions & { asJson?: boolean; isRoutine?: boolean }) {
     super(message, options);
     this.peerStatus = peerStatus;
     this.asJson = options?.asJson ?? false;
+    this.isRoutine = options?.isRoutine ?? false;
   }
 }
