@@ -1,3 +1,4 @@
+import { silentLogger } from '@quorate/ports';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { LoggedCluster } from './testdata/logged-cluster.ts';
 
@@ -7,12 +8,13 @@ async function leaderAndFollower() {
   cluster.restart();
   const release = vi.spyOn(cluster.source, 'release');
   const role = { isElected: false };
-  const follower = cluster.start({ isResponsible: () => role.isElected });
+  const warn = vi.fn();
+  const follower = cluster.start({ isResponsible: () => role.isElected, logger: { ...silentLogger, warn } });
   onTestFinished(() => {
     for (const writer of [leader, follower]) writer.stop();
   });
   await cluster.write(60);
-  return { cluster, leader, role, released: () => release.mock.lastCall?.[0] };
+  return { cluster, leader, role, warn, released: () => release.mock.lastCall?.[0] };
 }
 
 it('a follower keeps only the changes that the leader has not stored, and can take over with them', async () => {
@@ -53,4 +55,25 @@ it('it drops nothing of a revision that it is still applying', async () => {
   vi.spyOn(cluster.source, 'revision', 'get').mockReturnValue(revision);
   await cluster.write(60);
   expect(released()).toBeLessThan(revision);
+});
+
+it.each([
+  ['a clone', ['the leader has not backed up the last few minutes']],
+  ['its leader', []],
+])('after a stale stamp of %s, it warns: %j', async (author, warnings) => {
+  const { cluster, leader, warn } = await leaderAndFollower();
+  await cluster.clock.advance(30_000);
+  const { requestAt, appliedIndex } = cluster;
+  const writing = author === 'a clone' ? (await cluster.restore()).cluster : cluster;
+  writing.requestAt = (index) => (index <= appliedIndex ? requestAt(index) : undefined);
+  if (writing !== cluster) {
+    leader.stop();
+    Object.assign(writing, { appliedIndex, origin: undefined });
+    const writer = writing.start();
+    onTestFinished(() => writer.stop());
+  }
+  await writing.write(60);
+  if (writing !== cluster) await cluster.write(5);
+  await cluster.clock.advance(300_000);
+  expect(warn.mock.calls.map(([message]) => message)).toEqual(warnings);
 });
