@@ -120,6 +120,6 @@ function* warningsOf(restored: RestoredBackup): Generator<string> {
   }
   if (raise > 0 && !restored.revisions.awaitsRaise && revision + raise <= highestRevision) {
     yield `this member begins at revision ${revision + raise}, but the backups already reach ${highestRevision}, so a new cluster would ` +
-      `repeat revisions. For a new cluster, restore again with --point ${point}. To join members that began there too, go on`;
+      `repeat revisions. If running members began at that revision too, start this one. Otherwise restore every member again with --point ${point}`;
   }
 }
