@@ -82,6 +82,11 @@ function responseEntries(root: Part, isJson: boolean, options: ReadOptions): Fou
   const [list, more] = [fields.get('kvs'), fields.get('more')];
   if (list === undefined && fields.has('header')) return [];
   if (list?.kind !== 'list') throw new Mistake((list ?? root).offset, 'kvs must be a list of keys with their values');
+  // `get` prints the count last. Unlike JSON, YAML is still valid when it is cut off inside a value.
+  if (!isJson && fields.has('header') && fields.has('encoding') && !fields.has('count')) {
+    const remedy = 'Export the keys again, or delete the header if you have shortened the file yourself';
+    throw new Mistake((list.items.at(-1) ?? list).offset, `the file is cut off: it lacks the line "count:". ${remedy}`);
+  }
   if (more !== undefined && 'text' in more && more.text.toLowerCase() === 'true') {
     options.warn?.(
       'The file says "more": true, so it has only the first keys of its range. Export it without --limit.',

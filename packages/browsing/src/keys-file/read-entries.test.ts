@@ -229,3 +229,33 @@ it('no exported cell is a formula', () => {
   const cells = (fileStart('csv') + linesOf(pairs, 'csv')).split(/\r\n|,/);
   expect(cells.filter((cell) => /^"?[=+\-@\t]/.test(cell))).toEqual([]);
 });
+
+describe('an export that is cut off gives no wrong value', () => {
+  const pairs = [
+    { key: Buffer.from('/a'), value: Buffer.from('first') },
+    { key: Buffer.from('/b'), value: Buffer.from('two\nlines') },
+    { key: Buffer.from('/c'), value: Buffer.from([255, 254, 253, 252]) },
+  ];
+  const kvs = ['/a\n    value: first', '/b\n    value: |-\n      two\n      lines'].map((pair) => `  - key: ${pair}\n`);
+  it.each([
+    ['csv', fileStart('csv') + linesOf(pairs, 'csv')],
+    ['json', linesOf(pairs, 'json')],
+    ['yaml', `---\nheader:\n  revision: 7\nencoding: text\nkvs:\n${kvs.join('')}count: 2\n`],
+  ])('in %s', (_, whole) => {
+    const expected = read(whole);
+    const wrong = Array.from({ length: whole.length }, (_, length) => {
+      try {
+        return read(whole.slice(0, length));
+      } catch {
+        return [];
+      }
+    }).flatMap((entries) => entries.filter((entry) => !expected.includes(entry)));
+    expect(expected).toContain('/b=two\nlines');
+    expect(wrong).toEqual([]);
+  });
+
+  it('but a file that was written by hand may have short rows', () => {
+    expect(read('key,value,encoding\n/a,1\n')).toEqual(['/a=1']);
+    expect(read('key,value,comment\n/a,1')).toEqual(['/a=1']);
+  });
+});
