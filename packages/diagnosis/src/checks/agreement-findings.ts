@@ -26,8 +26,8 @@ export function agreementOf({ members, hashedRevision }: ClusterView): Agreement
   const latest = Math.max(...members.map(({ status }) => status?.revision ?? 0));
   // The comparison gets no further while a member is missing or differs.
   const isRunning = members.every((member) => member.status && !metricOf(member, 'quorate_differing_members'));
-  const rest =
-    isRunning && revision < latest ? ` The comparison is still running: the cluster is at revision ${latest}.` : '';
+  const progress = isRunning ? 'The comparison is still running' : 'Later ones are not compared';
+  const rest = revision < latest ? ` ${progress}: the cluster is at revision ${latest}.` : '';
   return { revision, text: `All members agree up to revision ${revision}.${rest}` };
 }
 

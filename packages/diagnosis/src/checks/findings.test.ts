@@ -57,7 +57,9 @@ it('members agree up to the lowest revision that one of them has confirmed, unle
   expect(textFor(upTo(9), upTo(7))).toBe(
     'All members agree up to revision 7. The comparison is still running: the cluster is at revision 50.',
   );
-  expect(textFor(`${upTo(9)}quorate_differing_members 1\n`, upTo(7))).toBe('All members agree up to revision 7.');
+  expect(textFor(`${upTo(9)}quorate_differing_members 1\n`, upTo(7))).toBe(
+    'All members agree up to revision 7. Later ones are not compared: the cluster is at revision 50.',
+  );
   expect(textFor(upTo(9), upTo(0))).toBe('Not all members are known to agree yet.');
   expect(textFor(upTo(9), '')).toBe('etcd takes no part in comparing keys: m2.');
   expect(textFor('', '')).toBeUndefined();

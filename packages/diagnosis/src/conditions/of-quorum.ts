@@ -260,7 +260,7 @@ export const ofQuorum = {
       'keep-own':
         'To keep this data instead, stop that cluster, and start this member again. If this member exits again or gets no quorum, start it once with --force-new-cluster.',
       'restored-alone':
-        'To restore all members, stop them, and run `{command}` on each, with its own name and directory. To go on with this one alone, stop the others, and let --initial-cluster name only this member.',
+        'To restore all members, stop them, and run `{command}` on each, with its own name and directory. `backup restore` takes the same flags. If the data lists fewer members, add --initial-cluster. To go on with this one alone, stop the others, and let --initial-cluster name only this member.',
       'forced-after-restore':
         'Remove --force-new-cluster. For a cluster of this member alone, restore it with an --initial-cluster that names only itself.',
       'left-behind':

@@ -29,6 +29,8 @@ export function restoreSummary(restored: RestoredMember, { member, initialCluste
   } else if (initialCluster === undefined && members[0]?.name !== 'default' && leftOut.length > 0) {
     lines.push(`Left out ${names(leftOut)}: add learners and members that never started again with \`member add\`.`);
   }
+  if (member !== undefined && initialCluster === undefined && others.length === 0)
+    lines.push('The data lists no other voter, so this is a cluster of one. For more, name all in --initial-cluster.');
   if (others.length > 0) lines.push(`Restore ${names(others)} in the same way, and then start all members.`);
   return lines;
 }
