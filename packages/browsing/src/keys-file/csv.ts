@@ -82,11 +82,6 @@ export function csvEntries(
         `there are more cells than columns: put text with ${JSON.stringify(delimiter)} in quotes`,
       );
     }
-    // An export has a column `encoding` after the value, and ends each row with a line break.
-    if (encodingAt >= 0 && cells.length < names.length && offset + typed.length === text.length) {
-      const remedy = 'Export the keys again, or end the row with a line break if it is complete';
-      throw new Mistake(offset, `the file is cut off: its last row lacks cells. ${remedy}`);
-    }
     const [key, value] = [cells[keyAt], cells[valueAt]];
     if (key === undefined || value === undefined)
       throw new Mistake(offset, `the ${key === undefined ? 'key' : 'value'} is missing`);

@@ -232,16 +232,21 @@ it('no exported cell is a formula', () => {
 
 describe('an export that is cut off gives no wrong value', () => {
   const pairs = [
-    { key: Buffer.from('/a'), value: Buffer.from('first') },
+    { key: Buffer.from('/a'), value: Buffer.from('first'), lease: 0x694dn },
     { key: Buffer.from('/b'), value: Buffer.from('two\nlines') },
     { key: Buffer.from('/c'), value: Buffer.from([255, 254, 253, 252]) },
   ];
   const kvs = ['/a\n    value: first', '/b\n    value: |-\n      two\n      lines'].map((pair) => `  - key: ${pair}\n`);
   it.each([
     ['csv', fileStart('csv') + linesOf(pairs, 'csv')],
+    ['csv of 0.4.0', '\ufeffkey,value,encoding\r\n/a,first,\r\n/b,"two\nlines",\r\nL2M=,//79/A==,base64\r\n'],
     ['json', linesOf(pairs, 'json')],
     ['yaml', `---\nheader:\n  revision: 7\nencoding: text\nkvs:\n${kvs.join('')}count: 2\n`],
   ])('in %s', (_, whole) => {
+    const read = (text: string) =>
+      readEntries(Buffer.from(text)).map(
+        ({ key, value, lease }) => `${Buffer.from(key)}=${Buffer.from(value)} ${lease}`,
+      );
     const expected = read(whole);
     const wrong = Array.from({ length: whole.length }, (_, length) => {
       try {
@@ -250,12 +255,12 @@ describe('an export that is cut off gives no wrong value', () => {
         return [];
       }
     }).flatMap((entries) => entries.filter((entry) => !expected.includes(entry)));
-    expect(expected).toContain('/b=two\nlines');
+    expect(expected[1]).toContain('/b=two\nlines');
     expect(wrong).toEqual([]);
   });
 
-  it('but a file that was written by hand may have short rows', () => {
-    expect(read('key,value,encoding\n/a,1\n')).toEqual(['/a=1']);
-    expect(read('key,value,comment\n/a,1')).toEqual(['/a=1']);
+  it('but other files need no line break at their end', () => {
+    expect(read('key,value,encoding,lease\r\n/a,1,,')).toEqual(['/a=1']);
+    expect(read('\ufeffkey,value\r\n/a,1')).toEqual(['/a=1']);
   });
 });

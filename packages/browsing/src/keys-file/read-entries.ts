@@ -16,6 +16,7 @@ export function readEntries(file: Uint8Array, options: ReadOptions = {}): FileEn
   try {
     const offsets = new Map<string, number>();
     const entries = entriesIn(text, options);
+    refuseCutCsv(file, text);
     refuseHiddenBase64(entries);
     warnOfBase64Values(entries, options);
     return entries.map(({ key, value, offset, lease }) => {
@@ -34,6 +35,13 @@ export function readEntries(file: Uint8Array, options: ReadOptions = {}): FileEn
     const advice = error.needsEncoding && encoding === undefined && encodingAdvice ? `. ${encodingAdvice}` : '';
     throw new Error(`line ${lineAt(error.offset)}: ${error.message}${advice}`);
   }
+}
+
+/** An export begins with a byte order mark, and ends with a line break. Spreadsheets keep both or drop the mark. */
+function refuseCutCsv(file: Uint8Array, text: string): void {
+  if (file[0] !== 0xef || !text.startsWith('key,value,encoding') || /[\r\n]/.test(text.slice(-1))) return;
+  const remedy = 'Export the keys again, or end the row with a line break if it is complete';
+  throw new Mistake(text.length, `the file is cut off in its last row. ${remedy}`);
 }
 
 /** etcdctl's JSON is still in base64 after it was cut down or converted, but nothing in it says so any more. */
