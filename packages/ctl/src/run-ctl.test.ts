@@ -162,8 +162,7 @@ describe('the environment', () => {
   it('leaves the quotes in a password', () => {
     const { flags } = parseFlags(clusterFlags, []);
     const io = { stdin: Readable.from([]), stdout: noOutput, stderr: noOutput, interrupted: AbortSignal.abort() };
-    const tool = { environmentPrefix: 'ETCDCTL', showsHints: false };
-    setFlagsFromEnvironment(flags, clusterFlags, tool, { ...io, env: { ETCDCTL_PASSWORD: '"secret"\n' } });
+    setFlagsFromEnvironment(flags, clusterFlags, 'ETCDCTL', { ...io, env: { ETCDCTL_PASSWORD: '"secret"\n' } });
     expect(flags.string('password')).toBe('"secret"');
   });
 
@@ -177,12 +176,6 @@ describe('the environment', () => {
     const { stderr } = await run('quoratectl', ['get', 'a', '--debug'], { ETCDCTL_ENDPOINTS: ',', ...env });
     expect(stderr).toContain(Object.keys(env)[0]);
     expect(stderr).not.toContain('hunter2');
-  });
-
-  it('yields to a flag of quoratectl, so that suggested commands can be pasted', async () => {
-    const env = { ETCDCTL_ENDPOINTS: 'http://127.0.0.1:1' };
-    const { stderr } = await run('quoratectl', ['--debug', '--endpoints', ',', 'get', 'a'], env);
-    expect(stderr).toContain('ETCDCTL_ENDPOINTS=[,]\n');
   });
 
   it('must not contradict a flag, even with an empty variable', async () => {

@@ -55,6 +55,18 @@ describe.concurrent('quoratectl doctor', () => {
     ]);
   });
 
+  it('prints commands that work in a shell with ETCDCTL_ENDPOINTS', async ({ expect }) => {
+    await using cluster = await Cluster.start([{}]);
+    const [member] = cluster.members as [MemberProcess];
+    const { header } = (await call(member, 'maintenance/status', {})) as { header: { member_id: string } };
+    await call(member, 'maintenance/alarm', { action: 'ACTIVATE', alarm: 'NOSPACE', memberID: header.member_id });
+    const env = { PATH: `${inRepository('bin')}:${process.env.PATH}`, ETCDCTL_ENDPOINTS: member.endpoint };
+    const shell = async (line: string) => (await promisify(execFile)('sh', ['-c', line], { env })).stdout;
+    const { findings } = JSON.parse(await shell('quoratectl doctor -w json || true'));
+    await shell(findings[0].command);
+    expect(await shell('quoratectl alarm list')).toBe('');
+  });
+
   it.for(['quorate', 'etcd'] as const)(
     'gives one finding for a full %s, and commands that help',
     async (kind, { expect }) => {

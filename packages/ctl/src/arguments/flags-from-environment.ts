@@ -1,4 +1,3 @@
-import type { Tool } from '../command-spec.ts';
 import { CtlError, exitCode } from '../ctl-error.ts';
 import type { CtlIo } from '../ctl-io.ts';
 import type { FlagSpec } from './flag-spec.ts';
@@ -17,26 +16,16 @@ export function variableOf(prefix: string, flag: string): string {
  * Sets flags that were not given from the variables `<PREFIX>_<FLAG>`. Warns about variables with the prefix that match
  * no flag, by name only: the value may be a password.
  *
- * @throws {CtlError} if a value is invalid for its flag, or if etcdctl gets both a flag and its variable
+ * @throws {CtlError} if a flag was given and its variable is set too, or if a value is invalid for its flag
  */
-export function setFlagsFromEnvironment(
-  flags: Flags,
-  specs: readonly FlagSpec[],
-  { environmentPrefix: prefix, showsHints }: Pick<Tool, 'environmentPrefix' | 'showsHints'>,
-  io: CtlIo,
-): void {
-  if (prefix === undefined) return;
+export function setFlagsFromEnvironment(flags: Flags, specs: readonly FlagSpec[], prefix: string, io: CtlIo): void {
   const known = new Set(otherVariables);
   for (const spec of specs) {
     const variable = variableOf(prefix, spec.name);
     known.add(variable);
     const given = io.env[variable];
     if (given === undefined) continue;
-    if (flags.isGiven(spec.name)) {
-      // The commands that quoratectl suggests have flags, and must work in any shell.
-      if (showsHints) continue;
-      throw conflict(variable);
-    }
+    if (flags.isGiven(spec.name)) throw conflict(variable);
     const text = asWritten(spec.name, given);
     if (text === '') continue;
     try {

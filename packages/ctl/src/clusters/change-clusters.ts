@@ -46,7 +46,7 @@ export async function saveCluster(context: CommandContext): Promise<void> {
   const { flags, io, path, tool } = context;
   const name = nameOf(context);
   const specs = inheritedFlags(path);
-  setFlagsFromEnvironment(flags, specs, tool, io);
+  if (tool.environmentPrefix) setFlagsFromEnvironment(flags, specs, tool.environmentPrefix, io);
   const given = specs.filter((flag) => flags.isGiven(flag.name) && !notSaved.has(flag.name));
   if (!['endpoints', 'discovery-srv'].some((flag) => flags.isGiven(flag)))
     throw badArguments(

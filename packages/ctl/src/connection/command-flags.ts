@@ -1,4 +1,5 @@
 import type { ClientOptions } from '@quorate/client/raw';
+import { variableOf } from '../arguments/flags-from-environment.ts';
 import type { CommandContext } from '../command-spec.ts';
 
 /** What suggested commands need to connect as this one did. They ask for the password. */
@@ -12,4 +13,13 @@ export function commandFlags(context: CommandContext, settings: ClientOptions): 
     ...(flags.bool('insecure-skip-tls-verify') ? ['--insecure-skip-tls-verify'] : []),
     ...(credentials !== undefined && 'username' in credentials ? ['--user', credentials.username] : []),
   ];
+}
+
+/** What a suggested command with `--endpoints` and these flags begins with. A flag beside its variable is refused. */
+export function commandPrefix({ io, tool }: CommandContext, flags: readonly string[]): string[] {
+  const names = flags.filter((word) => word.startsWith('--')).map((word) => word.slice(2));
+  const variables = ['endpoints', ...names]
+    .map((name) => variableOf(tool.environmentPrefix ?? '', name))
+    .filter((variable) => io.env[variable] !== undefined);
+  return variables.length === 0 ? [] : ['env', ...variables.flatMap((variable) => ['-u', variable])];
 }

@@ -26,7 +26,7 @@ export function useEnvironment(context: CommandContext): void {
   const prefix = tool.environmentPrefix;
   if (prefix === undefined) return;
   const specs = inheritedFlags(path);
-  setFlagsFromEnvironment(flags, specs, tool, io);
+  setFlagsFromEnvironment(flags, specs, prefix, io);
   useSavedCluster(context, specs);
   if (flags.bool('debug')) io.stderr.write(flagsAsVariables(flags, specs, prefix));
 }

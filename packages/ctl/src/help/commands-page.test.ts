@@ -83,7 +83,7 @@ it('the page of all commands says what --help says', async () => {
     introduction,
     groups.join('\n'),
     '## Flags of every command',
-    'Each has a variable, such as `ETCDCTL_DIAL_TIMEOUT` for `--dial-timeout`. The flag overrides it; `etcdctl` refuses to get both.',
+    'Each has a variable, such as `ETCDCTL_DIAL_TIMEOUT` for `--dial-timeout`.',
     ...flagTable(localFlags([root])),
     ...byName(root.subcommands ?? []).flatMap((command) => sections(command)),
   ];

@@ -141,6 +141,8 @@ export interface ClusterView {
   readonly endpoints?: readonly GivenEndpoint[];
   /** The flags that suggested commands need to reach the cluster, such as `['--user', 'root']`. */
   readonly commandFlags?: readonly string[];
+  /** The words before them, such as `['env', '-u', 'ETCDCTL_ENDPOINTS']`. */
+  readonly commandPrefix?: readonly string[];
 }
 
 /** Who responds at a URL, in hexadecimal. */

@@ -4,7 +4,7 @@ import { type ClusterView, endpointOf } from './cluster-view.ts';
 /** A command of `quoratectl` for the cluster, or for the member with this endpoint. */
 export function quoratectl(view: ClusterView, command: string, endpoint = endpointOf(view)): string {
   const flags = [...(endpoint === undefined ? [] : ['--endpoints', endpoint]), ...(view.commandFlags ?? [])];
-  return ['quoratectl', ...flags.map(shellWord), command].join(' ');
+  return [...(view.commandPrefix ?? []), 'quoratectl', ...flags.map(shellWord), command].join(' ');
 }
 
 /** Replaces the login among the flags of a suggested command. */

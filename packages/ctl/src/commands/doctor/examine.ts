@@ -29,11 +29,13 @@ export interface Examination {
   readonly metrics?: readonly EndpointMetrics[];
 }
 
+type CommandWords = Pick<ClusterView, 'commandFlags' | 'commandPrefix'>;
+
 /** Runs the console's checks once. */
-export async function examine(source: MemberSource, commandFlags: readonly string[]): Promise<Examination> {
+export async function examine(source: MemberSource, words: CommandWords): Promise<Examination> {
   const read = await readCluster(source).catch((error: Error) => error);
-  if (read instanceof Error) return withoutMembers(source, read, commandFlags);
-  const view = await withUnreadyMetrics(source, { ...read, commandFlags, endpoints: await source.endpoints });
+  if (read instanceof Error) return withoutMembers(source, read, words);
+  const view = await withUnreadyMetrics(source, { ...read, ...words, endpoints: await source.endpoints });
   const logSyncMs = await timeDisks(source, view);
   const findings = findingsOf(view, (id) => logSyncMs.get(id));
   findings.unshift(
@@ -75,23 +77,14 @@ function isLeaderless(metrics: string): boolean {
 }
 
 /** Logging in with a password needs a quorum. The metrics do not, and say whether it is missing. */
-async function withoutMembers(
-  source: MemberSource,
-  error: Error,
-  commandFlags: readonly string[],
-): Promise<Examination> {
+async function withoutMembers(source: MemberSource, error: Error, words: CommandWords): Promise<Examination> {
   const metrics = await source.givenMetrics();
   const leaderless = metrics.filter(({ text }) => isLeaderless(text));
   const hint = 'hint' in error && error.hint !== undefined ? `. ${error.hint}` : '';
   const seen = `There is no leader at ${leaderless.map(({ endpoint }) => endpoint).join(', ')}, so nothing can be written there, and nobody can log in with a password. Nothing else could be checked.`;
   const finding =
     leaderless.length > 0
-      ? found(
-          'critical',
-          'no-leader/anywhere',
-          seen,
-          lostQuorumPlan({ ...(await viewOf(source, metrics)), commandFlags }),
-        )
+      ? found('critical', 'no-leader/anywhere', seen, lostQuorumPlan({ ...(await viewOf(source, metrics)), ...words }))
       : noted('unchecked', `Nothing could be checked: ${error.message}${hint}`);
   return { view: undefined, findings: [finding, ...recoveryFindingsOf(metrics)], metrics };
 }
