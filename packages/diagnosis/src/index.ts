@@ -15,7 +15,7 @@ export {
   quorumOf,
   votersOf,
 } from './checks/cluster-view.ts';
-export { quoratectl, withUser } from './checks/commands.ts';
+export { type CommandWords, commandWith, quoratectl, withUser } from './checks/commands.ts';
 export { damageOf } from './checks/damage-findings.ts';
 export { watchedBytesMax } from './checks/etcd-stall.ts';
 export { type Finding, found, noted } from './checks/finding.ts';

@@ -60,6 +60,18 @@ describe.runIf(hasBrowser)('quoratectl console', () => {
     expect(complaints).toEqual([]);
   });
 
+  it('suggests commands that unset the variables with which it has connected', async () => {
+    await using member = await MemberProcess.single();
+    await requireRoot(member.endpoint);
+    await using served = await ConsoleProcess.start([member.endpoint], ['--read-only'], { ETCDCTL_USER: 'root:r' });
+    await using window = await openConsole(served.endpoint, 'backups');
+    const command = `env -u ETCDCTL_USER quoratectl --endpoints ${member.endpoint} --user root backup run`;
+    const { page } = window;
+    await page.getByLabel('Code').fill(served.code);
+    await page.getByRole('button', { name: 'Open the console' }).click();
+    await page.getByText(command).waitFor();
+  });
+
   it('draws the latency of requests if etcd measures it, and a hidden tab unlike an outage', async () => {
     await using member = await MemberProcess.single({ kind: 'etcd' });
     await using served = await ConsoleProcess.start([member.endpoint]);

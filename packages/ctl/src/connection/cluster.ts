@@ -13,7 +13,7 @@ import { clusterNameFlag } from '../clusters/use-saved-cluster.ts';
 import type { CommandContext } from '../command-spec.ts';
 import { outputFormat } from '../printing/print.ts';
 import { clientSettings } from './client-settings.ts';
-import { commandFlags, commandPrefix } from './command-flags.ts';
+import { commandWords } from './command-flags.ts';
 import { noResponseFrom } from './connection-reasons.ts';
 import { useEnvironment } from './connection-settings.ts';
 import { explainError } from './explain-error.ts';
@@ -87,9 +87,9 @@ export class Cluster implements Disposable {
 
   /** A command for pasting that connects as this one has. */
   commandFor(...words: readonly string[]): string {
-    const flags = commandFlags(this.#context, this.#settings);
-    const program = [...commandPrefix(this.#context, flags), this.#context.tool.name];
-    return shellCommand(...program, '--endpoints', this.endpoints.join(), ...flags, ...words);
+    const { commandPrefix, commandFlags } = commandWords(this.#context, this.#settings);
+    const program = [...commandPrefix, this.#context.tool.name];
+    return shellCommand(...program, '--endpoints', this.endpoints.join(), ...commandFlags, ...words);
   }
 
   get endpoints(): readonly string[] {

@@ -1,9 +1,15 @@
 import type { ClientOptions } from '@quorate/client/raw';
+import type { CommandWords } from '@quorate/diagnosis';
 import { variableOf } from '../arguments/flags-from-environment.ts';
 import type { CommandContext } from '../command-spec.ts';
 
 /** What suggested commands need to connect as this one did. They ask for the password. */
-export function commandFlags(context: CommandContext, settings: ClientOptions): string[] {
+export function commandWords(context: CommandContext, settings: ClientOptions): CommandWords {
+  const commandFlags = flagsOf(context, settings);
+  return { commandPrefix: prefixOf(context, commandFlags), commandFlags };
+}
+
+function flagsOf(context: CommandContext, settings: ClientOptions): string[] {
   const { flags } = context;
   const { credentials } = settings;
   return [
@@ -16,7 +22,7 @@ export function commandFlags(context: CommandContext, settings: ClientOptions): 
 }
 
 /** What a suggested command with `--endpoints` and these flags begins with. A flag beside its variable is refused. */
-export function commandPrefix({ io, tool }: CommandContext, flags: readonly string[]): string[] {
+function prefixOf({ io, tool }: CommandContext, flags: readonly string[]): string[] {
   const names = flags.filter((word) => word.startsWith('--')).map((word) => word.slice(2));
   const variables = ['endpoints', ...names]
     .map((name) => variableOf(tool.environmentPrefix ?? '', name))

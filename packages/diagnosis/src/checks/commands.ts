@@ -1,10 +1,18 @@
 import { shellWord } from '@quorate/go-text';
 import { type ClusterView, endpointOf } from './cluster-view.ts';
 
+/** What suggested commands need to connect as the user has. */
+export type CommandWords = Required<Pick<ClusterView, 'commandFlags' | 'commandPrefix'>>;
+
 /** A command of `quoratectl` for the cluster, or for the member with this endpoint. */
 export function quoratectl(view: ClusterView, command: string, endpoint = endpointOf(view)): string {
-  const flags = [...(endpoint === undefined ? [] : ['--endpoints', endpoint]), ...(view.commandFlags ?? [])];
-  return [...(view.commandPrefix ?? []), 'quoratectl', ...flags.map(shellWord), command].join(' ');
+  return commandWith(view, command, endpoint);
+}
+
+/** The same for a caller that has no view of the cluster. */
+export function commandWith(words: Partial<CommandWords>, command: string, endpoint: string | undefined): string {
+  const flags = [...(endpoint === undefined ? [] : ['--endpoints', endpoint]), ...(words.commandFlags ?? [])];
+  return [...(words.commandPrefix ?? []), 'quoratectl', ...flags.map(shellWord), command].join(' ');
 }
 
 /** Replaces the login among the flags of a suggested command. */

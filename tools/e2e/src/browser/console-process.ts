@@ -20,10 +20,14 @@ export class ConsoleProcess implements AsyncDisposable {
   }
 
   /** Resolves once the page is served. If the command ends first, rejects with its output. */
-  static async start(endpoints: readonly string[], flags: readonly string[] = []): Promise<ConsoleProcess> {
+  static async start(
+    endpoints: readonly string[],
+    flags: readonly string[] = [],
+    variables: NodeJS.ProcessEnv = {},
+  ): Promise<ConsoleProcess> {
     const address = `127.0.0.1:${await freePort()}`;
     const words = ['console', '--endpoints', endpoints.join(','), '--listen', address, ...flags];
-    const child = spawn(inRepository('bin/quoratectl'), words, { env: bareEnvironment() });
+    const child = spawn(inRepository('bin/quoratectl'), words, { env: { ...bareEnvironment(), ...variables } });
     const started = new ConsoleProcess(`http://${address}`, child);
     await new Promise<void>((resolve, reject) => {
       child.once('exit', () => reject(new Error(`quoratectl console ended: ${started.#output}`)));

@@ -1,6 +1,6 @@
-import { shellWord } from '@quorate/go-text';
+import { commandWith } from '@quorate/diagnosis';
 import { useState } from 'preact/hooks';
-import { commandFlags, loadCommandFlags } from '../cluster/command-flags.ts';
+import { commandWords, loadCommandFlags } from '../cluster/command-flags.ts';
 import { memberList } from '../gateway/members.ts';
 import { formatDuration } from '../parts/format.ts';
 import { Command, Empty, Loading, Problem } from '../parts/parts.tsx';
@@ -82,18 +82,16 @@ function SwitchOn() {
       </p>
       <Command>quorate --backup-to file:///mnt/backups</Command>
       <p>The members of etcd cannot do that. This command backs them up from any machine:</p>
-      <Command>{`quoratectl backup run ${connectionFlags()} --to file:///mnt/backups`}</Command>
+      <Command>{commandFor('backup run --to file:///mnt/backups')}</Command>
     </section>
   );
 }
 
-/** The flags of a command for this cluster, preferably for the member that serves the page. */
-function connectionFlags(): string {
+/** A command for this cluster, preferably for the member that serves the page. */
+function commandFor(command: string): string {
   const { header, members = [] } = memberList.value ?? {};
   const serving = members.find(({ ID }) => ID === header?.member_id) ?? members[0];
-  return ['--endpoints', serving?.clientURLs?.[0] ?? 'http://127.0.0.1:2379', ...commandFlags()]
-    .map(shellWord)
-    .join(' ');
+  return commandWith(commandWords(), command, serving?.clientURLs?.[0] ?? 'http://127.0.0.1:2379');
 }
 
 function Health({ status: { to, spans, verifiedMs, problem } }: { readonly status: BackupStatus }) {
@@ -113,7 +111,7 @@ function Health({ status: { to, spans, verifiedMs, problem } }: { readonly statu
         <span>
           Backed up to <span class="mono">{to}</span>. {checked}
         </span>
-        {isOld && <Command>{`quoratectl ${connectionFlags()} backup verify`}</Command>}
+        {isOld && <Command>{commandFor('backup verify')}</Command>}
       </div>
     </section>
   );

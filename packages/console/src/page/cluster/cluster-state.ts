@@ -5,7 +5,7 @@ import { listMembers } from '../gateway/members.ts';
 import { noteRevision } from '../gateway/revision-clock.ts';
 import { endedLogin, session } from '../gateway/session.ts';
 import { keyText } from '../gateway/visible-text.ts';
-import { commandFlags, loadCommandFlags } from './command-flags.ts';
+import { commandWords, loadCommandFlags } from './command-flags.ts';
 
 export {
   type Alarm,
@@ -45,7 +45,7 @@ export async function refreshCluster(signal?: AbortSignal): Promise<void> {
     if (signal?.aborted || number < lastShown) return;
     lastShown = number;
     for (const { status } of view.members) if (status) noteRevision(status.revision);
-    cluster.value = { ...view, commandFlags: commandFlags() };
+    cluster.value = { ...view, ...commandWords() };
     clusterError.value = undefined;
   } catch (error) {
     if (!signal?.aborted && number > lastShown) clusterError.value = error as Error;

@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
-import { withUser } from '@quorate/diagnosis';
+import { type CommandWords, withUser } from '@quorate/diagnosis';
 import { fetchText } from '../gateway/call.ts';
 import { session } from '../gateway/session.ts';
 import { servedBy } from '../shell/access.ts';
 import { ownRights } from '../users/own-rights.ts';
 
-/** The flags with which `quoratectl console` connects, once they are known. */
-const given = signal<readonly string[] | undefined>(undefined);
+/** How `quoratectl console` connects, once that is known. */
+const given = signal<CommandWords | undefined>(undefined);
 
 /** Asks `quoratectl console` for its flags. After a failure, the next call asks again. */
 export async function loadCommandFlags(): Promise<void> {
@@ -14,9 +14,13 @@ export async function loadCommandFlags(): Promise<void> {
   given.value = await fetchText('console/flags').then(JSON.parse, () => undefined);
 }
 
-/** The flags that a suggested command needs to connect and log in. These commands need the role root. */
-export function commandFlags(): readonly string[] {
-  const flags = given.value ?? [];
+/** What a suggested command needs to connect and log in. These commands need the role root. */
+export function commandWords(): CommandWords {
+  const { commandPrefix = [], commandFlags = [] } = given.value ?? {};
+  return { commandPrefix, commandFlags: withLogin(commandFlags) };
+}
+
+function withLogin(flags: readonly string[]): readonly string[] {
   const rights = ownRights.value;
   const name = rights?.user ?? session.value?.name;
   // Without a login on this page, the given certificate or user says who it is.

@@ -14,7 +14,7 @@ import {
 import { forwardRequest } from '@quorate/grpc-server/http';
 import { parseAddress } from '../../arguments/parse-address.ts';
 import type { CommandContext } from '../../command-spec.ts';
-import { commandFlags } from '../../connection/command-flags.ts';
+import { commandWords } from '../../connection/command-flags.ts';
 import { connectionSettings } from '../../connection/connection-settings.ts';
 import { ownName } from '../../connection/own-name.ts';
 import { CtlError, exitCode } from '../../ctl-error.ts';
@@ -51,7 +51,7 @@ export async function serveConsole(context: CommandContext): Promise<void> {
     )
     .route(
       '/console/flags',
-      withCode(() => plainText(200, JSON.stringify(commandFlags(context, settings))), code),
+      withCode(() => plainText(200, JSON.stringify(commandWords(context, settings))), code),
     );
   for (const path of ['/v3/', '/console/search', '/metrics', '/metrics/history', '/version'])
     routes.route(path, withCode(cluster.handle, code));

@@ -1,7 +1,7 @@
 import type { ClusterSource } from '@quorate/diagnosis';
 import type { CommandContext } from '../../command-spec.ts';
 import { Cluster } from '../../connection/cluster.ts';
-import { commandFlags, commandPrefix } from '../../connection/command-flags.ts';
+import { commandWords } from '../../connection/command-flags.ts';
 import { connectionSettings } from '../../connection/connection-settings.ts';
 import { badArguments, CtlError, exitCode } from '../../ctl-error.ts';
 import { outputFormat, print } from '../../printing/print.ts';
@@ -35,8 +35,7 @@ export async function doctor(context: CommandContext): Promise<number> {
   using cluster = new Cluster(context, settings);
   const source = new MemberSource(context, cluster, settings);
   if (stopping !== undefined) return canStop(context, source, stopping);
-  const flags = commandFlags(context, settings);
-  const examined = await examine(source, { commandFlags: flags, commandPrefix: commandPrefix(context, flags) });
+  const examined = await examine(source, commandWords(context, settings));
   const { examination, files } = path === '' ? { examination: examined, files: [] } : await collect(source, examined);
   if (context.io.interrupted.aborted) throw new CtlError(exitCode.interrupted, 'context canceled');
   await print(context, { simple: (out) => out.put(reportText(examination)), json: () => reportJson(examination) });

@@ -1,6 +1,7 @@
 import {
   type ClusterSource,
   type ClusterView,
+  type CommandWords,
   type Finding,
   findingsOf,
   found,
@@ -28,8 +29,6 @@ export interface Examination {
   /** Without a view, the metrics of the given endpoints, as far as they respond. */
   readonly metrics?: readonly EndpointMetrics[];
 }
-
-type CommandWords = Pick<ClusterView, 'commandFlags' | 'commandPrefix'>;
 
 /** Runs the console's checks once. */
 export async function examine(source: MemberSource, words: CommandWords): Promise<Examination> {
