@@ -89,6 +89,7 @@ export function csvEntries(
     entries.push({
       offset,
       isAssumedText: encodingAt < 0 && options.encoding === undefined,
+      lacksCells: encodingAt >= 0 && cells.length < names.length,
       lease: leaseAt < 0 ? undefined : leaseOf(cells[leaseAt] ?? '', offset),
       key: bytesOf(fromCell(key), encoding, offset),
       value: bytesOf(fromCell(value), encoding, offset),

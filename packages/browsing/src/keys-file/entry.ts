@@ -13,6 +13,8 @@ export interface FoundEntry extends FileEntry {
   readonly offset: number;
   /** Whether it was read as text only because nothing names an encoding. */
   readonly isAssumedText: boolean;
+  /** Whether it is from a row of CSV that has an export's columns, but fewer cells. */
+  readonly lacksCells?: boolean;
 }
 
 /** How a file is read. */

@@ -259,6 +259,18 @@ describe('an export that is cut off gives no wrong value', () => {
     expect(wrong).toEqual([]);
   });
 
+  it.each([
+    ['has lost its mark', 'key,value,encoding,lease\r\n/a,hel'],
+    ['has gained a line break', '\ufeffkey,value,encoding,lease\r\n/a,hel\n'],
+  ])('in csv that %s', (_, text) => {
+    expect(() => read(text)).toThrow('line 2: the file is cut off');
+  });
+
+  it('but a file that was written by hand may have short rows', () => {
+    expect(read('key,value,encoding\n/a,1\n')).toEqual(['/a=1']);
+    expect(read('key,value,comment\n/a,1')).toEqual(['/a=1']);
+  });
+
   it('but other files need no line break at their end', () => {
     expect(read('key,value,encoding,lease\r\n/a,1,,')).toEqual(['/a=1']);
     expect(read('\ufeffkey,value\r\n/a,1')).toEqual(['/a=1']);

@@ -16,7 +16,7 @@ export function readEntries(file: Uint8Array, options: ReadOptions = {}): FileEn
   try {
     const offsets = new Map<string, number>();
     const entries = entriesIn(text, options);
-    refuseCutCsv(file, text);
+    refuseCutCsv(file, text, entries.at(-1));
     refuseHiddenBase64(entries);
     warnOfBase64Values(entries, options);
     return entries.map(({ key, value, offset, lease }) => {
@@ -37,11 +37,16 @@ export function readEntries(file: Uint8Array, options: ReadOptions = {}): FileEn
   }
 }
 
-/** An export begins with a byte order mark, and ends with a line break. Spreadsheets keep both or drop the mark. */
-function refuseCutCsv(file: Uint8Array, text: string): void {
-  if (file[0] !== 0xef || !text.startsWith('key,value,encoding') || /[\r\n]/.test(text.slice(-1))) return;
-  const remedy = 'Export the keys again, or end the row with a line break if it is complete';
-  throw new Mistake(text.length, `the file is cut off in its last row. ${remedy}`);
+/**
+ * An export begins with a byte order mark, and its rows have all cells and a line break. On its way it may lose the
+ * mark or gain a line break, and files by hand or from spreadsheets may show any one of these signs.
+ */
+function refuseCutCsv(file: Uint8Array, text: string, last: FoundEntry | undefined): void {
+  const isMarked = file[0] === 0xef && text.startsWith('key,value,encoding');
+  const signs = [isMarked, last?.lacksCells, !/[\r\n]/.test(text.slice(-1))];
+  if (signs.filter(Boolean).length < 2) return;
+  const remedy = 'Export the keys again. If the row is complete, give it a cell for each column and a line break';
+  throw new Mistake(last?.offset ?? 0, `the file is cut off in its last row. ${remedy}`);
 }
 
 /** etcdctl's JSON is still in base64 after it was cut down or converted, but nothing in it says so any more. */
