@@ -77,3 +77,22 @@ it.each([
   await cluster.clock.advance(300_000);
   expect(warn.mock.calls.map(([message]) => message)).toEqual(warnings);
 });
+
+it('it does not warn after a stale stamp in a cluster that never had a key', async () => {
+  const cluster = await LoggedCluster.create();
+  const leader = cluster.start();
+  cluster.restart();
+  const warn = vi.fn();
+  const follower = cluster.start({ isResponsible: () => false, logger: { ...silentLogger, warn } });
+  onTestFinished(() => {
+    for (const writer of [leader, follower]) writer.stop();
+  });
+  cluster.setRole('a');
+  await cluster.clock.advance(40_000);
+  const { requestAt, appliedIndex } = cluster;
+  cluster.requestAt = (index) => (index <= appliedIndex ? requestAt(index) : undefined);
+  cluster.appliedIndex += 40;
+  cluster.setRole('b');
+  await cluster.clock.advance(300_000);
+  expect(warn.mock.calls).toEqual([]);
+});

@@ -103,10 +103,10 @@ export class SavedPoint {
       // Under load, the log keeps only the last few seconds.
       if (!(isInLog ?? head.timeline.id === context.memory.value.timelineId)) return false;
       this.#headName = headName(head.timeline);
-      // A clone may have written a segment with a stale stamp, so only a listing can tell.
-      if (isStale(head.stamp, head.segment)) return true;
-      if (isInLog) context.memory.update({ timelineId: head.timeline.id });
       const { end } = head.segment;
+      // A clone may have written a segment with a stale stamp. Only a listing can tell, by the last key that changed.
+      if (isStale(head.stamp, head.segment) && end.revision > 1) return true;
+      if (isInLog) context.memory.update({ timelineId: head.timeline.id });
       if (end.revision <= context.source.revision) this.shippedRevision = end.revision;
       this.#learn(end);
       return true;
