@@ -19,6 +19,8 @@ it('repeats the flags for TLS and the user, but not the password', () => {
 
 it.each([
   [{}, ''],
+  [{ ETCDCTL_DISCOVERY_SRV: 'example.org' }, 'env -u ETCDCTL_DISCOVERY_SRV'],
+  [{ ETCDCTL_WRITE_OUT: 'json' }, 'env -u ETCDCTL_WRITE_OUT'],
   [{ ETCDCTL_PASSWORD: 'secret', ETCDCTL_CERT: 'unused.pem' }, ''],
   [{ ETCDCTL_ENDPOINTS: '', ETCDCTL_USER: 'ann:secret' }, 'env -u ETCDCTL_ENDPOINTS -u ETCDCTL_USER'],
 ])('with the variables %j, a command begins with %j', (env, expected) => {

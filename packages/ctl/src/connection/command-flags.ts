@@ -21,10 +21,13 @@ function flagsOf(context: CommandContext, settings: ClientOptions): string[] {
   ];
 }
 
-/** What a suggested command with `--endpoints` and these flags begins with. A flag beside its variable is refused. */
+/**
+ * What a suggested command with `--endpoints`, these flags and perhaps `-w` begins with. A flag beside its variable is
+ * refused, and discovery would replace the endpoints.
+ */
 function prefixOf({ io, tool }: CommandContext, flags: readonly string[]): string[] {
   const names = flags.filter((word) => word.startsWith('--')).map((word) => word.slice(2));
-  const variables = ['endpoints', ...names]
+  const variables = ['endpoints', 'discovery-srv', 'discovery-srv-name', 'write-out', ...names]
     .map((name) => variableOf(tool.environmentPrefix ?? '', name))
     .filter((variable) => io.env[variable] !== undefined);
   return variables.length === 0 ? [] : ['env', ...variables.flatMap((variable) => ['-u', variable])];

@@ -12,7 +12,9 @@ export function quoratectl(view: ClusterView, command: string, endpoint = endpoi
 /** The same for a caller that has no view of the cluster. */
 export function commandWith(words: Partial<CommandWords>, command: string, endpoint: string | undefined): string {
   const flags = [...(endpoint === undefined ? [] : ['--endpoints', endpoint]), ...(words.commandFlags ?? [])];
-  return [...(words.commandPrefix ?? []), 'quoratectl', ...flags.map(shellWord), command].join(' ');
+  // Without an endpoint, only the variables lead to the right cluster.
+  const prefix = endpoint === undefined ? [] : (words.commandPrefix ?? []);
+  return [...prefix, 'quoratectl', ...flags.map(shellWord), command].join(' ');
 }
 
 /** Replaces the login among the flags of a suggested command. */
