@@ -1,4 +1,5 @@
-import type { SimulatedDisk } from '@quorate/ports/simulated';
+import { SimulatedDisk } from '@quorate/ports/simulated';
+import { clockedRevisionMin } from '@quorate/protocol/conventions';
 import { expect, it } from 'vitest';
 import { type Name, names, Site } from './site.ts';
 
@@ -32,6 +33,30 @@ it('a member that is stopped while it first catches up with a restored cluster s
   await serve(site, 'm3');
   expect([...site.errors]).toEqual([]);
   expect(site.keysAt('m3')).toEqual(['new', 'old']);
+});
+
+it('an empty member that completes the first quorum of a restored cluster waits for the raise', async () => {
+  const { site } = await restored();
+  site.disks.set('m2', new SimulatedDisk());
+  await serve(site, 'm1');
+  await serve(site, 'm2');
+  expect([...site.errors]).toEqual([]);
+  expect(site.revisionAt('m2')).toBeGreaterThan(clockedRevisionMin);
+  expect(site.keysAt('m2')).toEqual(['old']);
+});
+
+it('an empty member stays with the restore that it has joined, also if etcdutl has made it', async () => {
+  const { site, old } = await restored();
+  await site.restore('m1', old.get('m1')?.contents('/data/member/snap/db') as Uint8Array, 'same', 'etcdutl');
+  site.disks.set('m2', new SimulatedDisk());
+  await serve(site, 'm1');
+  site.start('m2', 'same');
+  await site.clock.advance(50);
+  await site.stop('m1');
+  await serve(site, 'm3');
+  expect(await site.put('m3', 'new')).toBe(false);
+  await serve(site, 'm1');
+  expect(await site.put('m2', 'new')).toBe(true);
 });
 
 it('files from before origins do not undo a restore, although their member has served in the new cluster', async () => {

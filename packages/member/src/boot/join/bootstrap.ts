@@ -44,6 +44,15 @@ export function urlsOf(own: string, { members }: InitialCluster) {
   return { ownUrls: members.get(own) ?? [], otherUrls };
 }
 
+/**
+ * Joins the cluster of this view, and no other that has its ids. A restore by etcdutl leaves no fingerprint in the log,
+ * so until that cluster's origin has an id, only its data tells it apart.
+ */
+export function asMemberOf(view: ClusterView, memberId: bigint): MemberBootstrap {
+  const { id, data } = decodeOrigin(view);
+  return { ...view, state: 'existing', memberId, fingerprint: view.fingerprint ?? (id ? undefined : data) };
+}
+
 /** The view of a member that runs. */
 export async function viewOf(peers: JoinPeers, urls: readonly string[], timeoutMs: number): Promise<ClusterView> {
   const view = await peers.view(urls, timeoutMs);
@@ -78,7 +87,7 @@ async function foundingUnlessRunning(
     const isClaimed = callerUrls.length > 0 || isRestored(view);
     if (isClaimed || self.id === memberId || view.clusterId === clusterId || isMarkedForPromotion(self.id)) {
       requireNeverStarted(self, walDirectory);
-      if (isClaimed || self.id !== memberId) identity = { ...view, state: 'existing', memberId: self.id };
+      if (isClaimed || self.id !== memberId) identity = asMemberOf(view, self.id);
     } else if (!hasRun(self)) {
       throw new Error('this member was added to a running cluster; start it with --initial-cluster-state=existing');
     }
@@ -147,7 +156,7 @@ async function joining(joiner: Joiner, initial: InitialCluster, walDirectory: st
     );
   }
   requireNeverStarted(self, walDirectory);
-  return { ...view, state: 'existing' as const, memberId: self.id };
+  return asMemberOf(view, self.id);
 }
 
 async function existingCluster(urlLists: MarkerFile['otherUrls'], { peers, logger }: Joiner): Promise<ClusterView> {

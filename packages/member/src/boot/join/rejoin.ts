@@ -9,7 +9,7 @@ import { FatalMemberError } from '../../state/member-error.ts';
 import type { MemberDirectory } from '../boot-log.ts';
 import type { Findings, Found } from '../decide.ts';
 import type { RecoveryOptions } from '../recovery-state.ts';
-import { bootstrapOf, callersOf, isRestored, ownUrlsIn, urlsOf, viewOf } from './bootstrap.ts';
+import { asMemberOf, bootstrapOf, callersOf, isRestored, ownUrlsIn, urlsOf, viewOf } from './bootstrap.ts';
 import type { ClusterView, InitialCluster, Joiner, MarkerFile, MemberBootstrap } from './joiner.ts';
 import { isBlank, pastIn, type Report, reportOn, type Survey, selfIn, viewsIn } from './report-on.ts';
 import { countSelfReplacements } from './set-aside.ts';
@@ -68,7 +68,7 @@ export class Rejoin {
     const isFounder = self?.id === founding?.memberId && !(view && isRestored(view));
     if (founding && (!self || isFounder)) return founding;
     assert(view !== undefined, 'a member joins only a cluster that it has seen');
-    return { ...view, state: 'existing', memberId: self?.id ?? 0n };
+    return asMemberOf(view, self?.id ?? 0n);
   }
 
   async bootstrap(): Promise<Partial<Found>> {

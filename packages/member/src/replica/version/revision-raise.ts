@@ -35,8 +35,8 @@ export interface RevisionRaiseOptions extends Pick<MemberOptions, 'clock' | 'log
 /**
  * The last step of a restore of several members. Each was restored alone, and their clocks differ, so only their leader
  * can move the revision to the clock's. It does so before it publishes itself, and followers publish themselves only
- * after somebody else. The entry has no effect once a member is published. So no client sees a revision before the
- * raise, and no raise happens under a client.
+ * after somebody else, also those that have joined without data. The entry has no effect once a member is published.
+ * So no client sees a revision before the raise, and no raise happens under a client.
  *
  * etcd and earlier releases cannot apply the entry. The leader omits it if it knows of such a member. One that turns
  * up later gets the database instead.
@@ -55,21 +55,22 @@ export class RevisionRaise {
   async complete(catchUp: () => Promise<void>): Promise<void> {
     const { clock, booted, lifecycle, leadership, proposeAsLeader } = this.#options;
     const { log, state } = booted;
-    // A member that has joined later has the fingerprint too.
-    const isRestored = log.snapshots.some(({ index, term }) => index > 0 && term === foundingTerm);
     const published = () => state.membership.list().filter(hasRun);
-    if (!this.#isExpected || !isRestored || published().some(({ id }) => id === log.memberId)) return;
+    if (!this.#isExpected || published().some(({ id }) => id === log.memberId)) return;
     await catchUp();
     while (published().length === 0 && !leadership.isLeader) {
       if (lifecycle.isAt('stopped')) throw new MemberError('stopped');
       await pause(clock, lookMs);
     }
     const restored = revisionOfFingerprint(log.fingerprint ?? '');
-    if (published().length === 0 && this.#olderMembers().length === 0) {
+    const isFirst = published().length === 0;
+    if (isFirst && this.#olderMembers().length === 0) {
       const request = RevisionRaiseRequest.create({ revision: revisionAfterRestore(restored, clock.wallMs()) });
       await proposeAsLeader(request, RevisionRaiseRequest.encode(request));
     }
-    if (state.store.compactRevision <= restored) this.#doWithout(restored);
+    // A member that has joined has the fingerprint too, but need not judge a cluster that already serves.
+    const isRestored = log.snapshots.some(({ index, term }) => index > 0 && term === foundingTerm);
+    if ((isFirst || isRestored) && state.store.compactRevision <= restored) this.#doWithout(restored);
   }
 
   /**
