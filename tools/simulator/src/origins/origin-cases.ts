@@ -85,6 +85,8 @@ export async function checkOrigins(tried: OriginCase, number: number): Promise<v
       if (!(await site.put(machine.name, key))) continue;
       acknowledged.push(key);
       serving.push(machine);
+      if (!site.originIdAt(machine.name))
+        throw fail('a member that serves knows its origin', `${machine.name} has no id`);
       const keys = site.keysAt(machine.name);
       const lost = acknowledged.filter((each) => !keys.includes(each));
       // Of two groups that serve, the second lacks the write of the first.

@@ -59,6 +59,31 @@ it('an empty member stays with the restore that it has joined, also if etcdutl h
   expect(await site.put('m2', 'new')).toBe(true);
 });
 
+it.each(['quoratectl', 'etcdutl'] as const)(
+  'the files of an empty member that completed the first quorum do not undo a second restore by %s',
+  async (tool) => {
+    const { site, old } = await restored();
+    const snapshot = old.get('m1')?.contents('/data/member/snap/db') as Uint8Array;
+    const restoreAll = () => Promise.all(names.map((name) => site.restore(name, snapshot, 'same', tool)));
+    await restoreAll();
+    const files = new SimulatedDisk();
+    site.disks.set('m2', files);
+    await serve(site, 'm1');
+    await serve(site, 'm2');
+    for (let write = 0; write < 20; write++) await site.put('m1', 'between');
+    await site.stop(...names);
+    await restoreAll();
+    await serve(site, ...names);
+    expect(await site.put('m1', 'new')).toBe(true);
+    await site.stop(...names);
+    site.disks.set('m2', files);
+    await serve(site, 'm2', 'm3');
+    await serve(site, 'm1');
+    expect(site.keysAt('m3')).toEqual(['new', 'old']);
+    expect([...site.errors]).toEqual([['m2', expect.stringContaining('another cluster has this place')]]);
+  },
+);
+
 it('files from before origins do not undo a restore, although their member has served in the new cluster', async () => {
   const { site, old } = await restored();
   await serve(site, ...names);

@@ -103,6 +103,10 @@ export class Site {
     return this.#serving(name)?.state.store.revision ?? 0;
   }
 
+  originIdAt(name: Name): string | undefined {
+    return this.#serving(name)?.gate.origin.id;
+  }
+
   #serving(name: Name): Member | undefined {
     const station = this.#switchboard.stations.get(urlOf(name));
     return station?.isServing ? station.member : undefined;

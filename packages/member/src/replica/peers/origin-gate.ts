@@ -131,7 +131,18 @@ export class OriginGate implements PeerGate {
     recovery.note({ origin: { ...this.origin, id } }).catch(() => {});
   }
 
-  /** Call it when the member has caught up, before it serves. One that has no id yet takes its leader's origin. */
+  /** Call it with the response of a member of this cluster. A connection shows only the origin at its start. */
+  noteShown(id: bigint, shown: ShownOrigin): void {
+    this.#shownBy.set(id, shown);
+  }
+
+  /** Whether this member has no id, and has last heard from its leader before that could have one. */
+  awaitsId(leaderId: bigint): boolean {
+    const leader = this.#shownBy.get(leaderId);
+    return !this.origin.id && leader?.status === 'new' && !leader.id;
+  }
+
+  /** Call it when the member has caught up, and from then on. One that has no id yet takes its leader's origin. */
   async settle(leaderId: bigint): Promise<void> {
     const { kind, data, id } = this.origin.id ? this.origin : (this.#shownBy.get(leaderId) ?? {});
     const isNews = id !== undefined && (this.#isFresh || !this.origin.id);

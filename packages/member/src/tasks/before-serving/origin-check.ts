@@ -14,7 +14,7 @@ import { type FoundRival, isAlone, OriginSurvey, type OriginSurveyOptions, type 
 const startingMs = 200;
 const servingMs = 1000;
 
-/** How often a copy asks again a caller that has not listed its members. It may never be able to. */
+/** How often a member asks a caller for its members, or its leader for the origin. They may never be able to tell. */
 const roundsMax = 10;
 
 export interface OriginCheckOptions extends Omit<OriginSurveyOptions, 'peerUrls'> {
@@ -88,9 +88,11 @@ export class OriginCheck {
 
   start(): void {
     const { member } = this.#options;
+    const { gate, leadership } = member;
     const watch = async () => {
       for (;;) {
-        await this.#look(member.gate.own.status !== 'serving');
+        await this.#look(gate.own.status !== 'serving' || gate.awaitsId(leadership.leaderId));
+        if (member.lifecycle.isAt('serving')) await gate.settle(leadership.leaderId);
         await this.#periodic.pause(member.lifecycle.isAt('serving') ? servingMs : startingMs);
       }
     };
@@ -115,6 +117,11 @@ export class OriginCheck {
     }
     const isRestored = gate.isFresh && gate.origin.kind === 'restored';
     if (isForced || member.formerPeers.length > 0 || isRestored || this.#survey.hasSeenOther) {
+      await this.#look(true);
+    }
+    // Without the id, its files could later pass for those of another restore from the same snapshot.
+    for (let round = 0; round < roundsMax && gate.awaitsId(member.leadership.leaderId); round++) {
+      if (round > 0) await this.#periodic.pause(startingMs);
       await this.#look(true);
     }
     if (this.#hasYielded || this.#periodic.isStopped) return false;

@@ -74,6 +74,7 @@ export class OriginSurvey {
       else if (!isOther && state.membership.get(response.id)) own.push(response);
     };
     await Promise.all(responses.map(sort));
+    for (const { id, shown } of own) gate.noteShown(id, shown);
     return { rivals, own, isIncomplete: responses.length < addresses.length };
   }
 
