@@ -9,8 +9,8 @@ async function serve(site: Site, ...started: readonly Name[]): Promise<void> {
 }
 
 /** Three members that were restored and have not run, and the disks from before. */
-async function restored() {
-  const site = new Site(1);
+async function restored(seed = 1) {
+  const site = new Site(seed);
   await serve(site, ...names);
   for (let write = 0; write < 10; write++) await site.put('m1', 'old');
   await site.stop(...names);
@@ -83,6 +83,25 @@ it.each(['quoratectl', 'etcdutl'] as const)(
     expect([...site.errors]).toEqual([['m2', expect.stringContaining('another cluster has this place')]]);
   },
 );
+
+it.each([
+  [['m1', 'm2'], 1],
+  [['m2'], 1],
+  [['m2'], 2],
+  [['m2'], 3],
+] as const)('such a member gets the id if the first start of %j is interrupted (seed %i)', async (stalled, seed) => {
+  const { site } = await restored(seed);
+  site.disks.set('m2', new SimulatedDisk());
+  for (const name of stalled) site.stalled.add(name);
+  await serve(site, 'm1');
+  await serve(site, 'm2');
+  await site.stop(...names);
+  site.stalled.clear();
+  await serve(site, 'm2');
+  await serve(site, 'm1');
+  expect(site.originIdAt('m1')).toBeDefined();
+  expect(site.originIdAt('m2')).toBe(site.originIdAt('m1'));
+});
 
 it('files from before origins do not undo a restore, although their member has served in the new cluster', async () => {
   const { site, old } = await restored();

@@ -131,20 +131,12 @@ export class OriginGate implements PeerGate {
     recovery.note({ origin: { ...this.origin, id } }).catch(() => {});
   }
 
-  /** Call it with the response of a member of this cluster. A connection shows only the origin at its start. */
-  noteShown(id: bigint, shown: ShownOrigin): void {
-    this.#shownBy.set(id, shown);
-  }
-
-  /** Whether this member has no id, and has last heard from its leader before that could have one. */
-  awaitsId(leaderId: bigint): boolean {
-    const leader = this.#shownBy.get(leaderId);
-    return !this.origin.id && leader?.status === 'new' && !leader.id;
-  }
-
-  /** Call it when the member has caught up, and from then on. One that has no id yet takes its leader's origin. */
-  async settle(leaderId: bigint): Promise<void> {
-    const { kind, data, id } = this.origin.id ? this.origin : (this.#shownBy.get(leaderId) ?? {});
+  /**
+   * Call it when the member has caught up, before it serves. One that has no id yet takes the origin that a member of
+   * its quorum has just shown, or else the one that its leader has shown when they connected.
+   */
+  async settle(leaderId: bigint, ofQuorum?: Origin): Promise<void> {
+    const { kind, data, id } = [this.origin, ofQuorum, this.#shownBy.get(leaderId)].find((each) => each?.id) ?? {};
     const isNews = id !== undefined && (this.#isFresh || !this.origin.id);
     if (isNews) await this.#booted.recovery.note({ origin: { kind, data, id } });
     this.#isFresh = false;

@@ -14,7 +14,7 @@ import { type FoundRival, isAlone, OriginSurvey, type OriginSurveyOptions, type 
 const startingMs = 200;
 const servingMs = 1000;
 
-/** How often a member asks a caller for its members, or its leader for the origin. They may never be able to tell. */
+/** How often a copy asks again a caller that has not listed its members. It may never be able to. */
 const roundsMax = 10;
 
 export interface OriginCheckOptions extends Omit<OriginSurveyOptions, 'peerUrls'> {
@@ -40,6 +40,8 @@ export class OriginCheck {
   readonly #periodic: Periodic;
   readonly #warning: RepeatedWarning;
   #hasYielded = false;
+  /** Whether it serves without the id of its origin, because no member has responded. */
+  #lacksResponse = false;
 
   constructor(options: OriginCheckOptions) {
     const { clock, logger, settings } = options;
@@ -88,11 +90,10 @@ export class OriginCheck {
 
   start(): void {
     const { member } = this.#options;
-    const { gate, leadership } = member;
     const watch = async () => {
       for (;;) {
-        await this.#look(gate.own.status !== 'serving' || gate.awaitsId(leadership.leaderId));
-        if (member.lifecycle.isAt('serving')) await gate.settle(leadership.leaderId);
+        await this.#look(member.gate.own.status !== 'serving');
+        if (this.#lacksResponse) await this.#askForId();
         await this.#periodic.pause(member.lifecycle.isAt('serving') ? servingMs : startingMs);
       }
     };
@@ -119,15 +120,28 @@ export class OriginCheck {
     if (isForced || member.formerPeers.length > 0 || isRestored || this.#survey.hasSeenOther) {
       await this.#look(true);
     }
-    // Without the id, its files could later pass for those of another restore from the same snapshot.
-    for (let round = 0; round < roundsMax && gate.awaitsId(member.leadership.leaderId); round++) {
-      if (round > 0) await this.#periodic.pause(startingMs);
-      await this.#look(true);
-    }
-    if (this.#hasYielded || this.#periodic.isStopped) return false;
+    if (this.#hasEnded) return false;
     assert(member.databaseNotes.notes.yielded === undefined, 'one cluster per id: a member that has yielded is down');
     await gate.settle(member.leadership.leaderId);
-    return !this.#hasYielded;
+    await this.#askForId();
+    return !this.#hasEnded;
+  }
+
+  get #hasEnded(): boolean {
+    return this.#hasYielded || this.#periodic.isStopped;
+  }
+
+  /**
+   * A member that got its data from the first leader has connected before there was an id. Without one, its files could
+   * pass for those of a later restore from the same snapshot. A cluster that etcd or Quorate 0.4 has begun has none.
+   */
+  async #askForId(): Promise<void> {
+    const { member } = this.#options;
+    const { kind, id } = member.gate.origin;
+    const isOwed = kind === 'restored' && !id && member.peerAddresses.length > 0;
+    const shown = isOwed ? await this.#survey.originOfQuorum() : undefined;
+    this.#lacksResponse = isOwed && !shown;
+    if (shown && !this.#hasEnded) await member.gate.settle(member.leadership.leaderId, shown);
   }
 
   async #look(asksMembers: boolean): Promise<Survey> {
@@ -156,7 +170,7 @@ export class OriginCheck {
     const { member, settings } = this.#options;
     for (const rival of survey.rivals) {
       if (!(await this.#isRival(rival))) continue;
-      if (this.#hasYielded || this.#periodic.isStopped) return undefined;
+      if (this.#hasEnded) return undefined;
       const reason = yieldsTo(this.#standing(survey, rival), rival);
       if (reason === undefined) {
         const advice = adviceOf('two-clusters/origins');

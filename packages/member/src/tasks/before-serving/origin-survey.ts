@@ -74,8 +74,22 @@ export class OriginSurvey {
       else if (!isOther && state.membership.get(response.id)) own.push(response);
     };
     await Promise.all(responses.map(sort));
-    for (const { id, shown } of own) gate.noteShown(id, shown);
     return { rivals, own, isIncomplete: responses.length < addresses.length };
+  }
+
+  /**
+   * What a member shows once it has applied this one's publication: the first origin with an id, or else one without.
+   * Undefined if none responds.
+   */
+  async originOfQuorum(): Promise<ShownOrigin | undefined> {
+    const { id, peerAddresses } = this.#options.member;
+    const answers = peerAddresses.map(async (address) => {
+      const [response] = (await this.#hasQuorum(address)) ? await this.#ask(address) : [];
+      const hasSeenThis = response?.view.members.some((each) => each.id === id && hasRun(each));
+      return response && hasSeenThis && !this.#isOther(response) ? response.shown : undefined;
+    });
+    const withId = answers.map((answer) => answer.then((shown) => (shown?.id ? shown : Promise.reject())));
+    return Promise.any(withId).catch(async () => (await Promise.all(answers)).find(Boolean));
   }
 
   async #ask(address: PeerAddress): Promise<Response[]> {
@@ -168,7 +182,7 @@ export class OriginSurvey {
     return own.data === theirs.data ? own.data !== undefined || !own.id : this.files === 'retouched';
   }
 
-  #hasQuorum({ urls }: Response): Promise<boolean> {
+  #hasQuorum({ urls }: PeerAddress): Promise<boolean> {
     return this.#options.peers.catchUp(urls, askTimeoutMs).then(
       () => true,
       () => false,
