@@ -103,6 +103,21 @@ it.each([
   expect(site.originIdAt('m2')).toBe(site.originIdAt('m1'));
 });
 
+it('such a member keeps the id if it is stopped before it serves, and the first leader stays away', async () => {
+  const { site } = await restored();
+  site.disks.set('m2', new SimulatedDisk());
+  site.stalled.add('m2');
+  await serve(site, 'm1');
+  await serve(site, 'm2');
+  for (let write = 0; write < 20; write++) await site.put('m1', 'new');
+  const id = site.originIdAt('m1');
+  await site.stop(...names);
+  site.stalled.clear();
+  await serve(site, 'm2', 'm3');
+  expect(id).toBeDefined();
+  expect([site.originIdAt('m2'), site.originIdAt('m3')]).toEqual([id, id]);
+});
+
 it('files from before origins do not undo a restore, although their member has served in the new cluster', async () => {
   const { site, old } = await restored();
   await serve(site, ...names);

@@ -122,8 +122,12 @@ export class OriginGate implements PeerGate {
   /** Call it with the entry that has made the first member of the cluster count as one that has run. */
   onFirstRun(entry: Uint8Array): void {
     const { log, recovery, state } = this.#booted;
-    // etcd 3.5 does not keep in its database who has run, so this holds only for one that was built from the log.
-    const hasSeenAll = log.snapshot.term <= foundingTerm && !recovery.copy;
+    // etcd 3.5 does not keep in its database who has run, so this holds for one that was built from the log.
+    const isFromLog = log.snapshot.term <= foundingTerm && !recovery.copy;
+    // It also holds for that of a restored leader, unless that may be etcd, or those who ran have been removed.
+    const isFromRestore =
+      this.#isFresh && this.origin.kind === 'restored' && state.membership.removedIds().length === 0;
+    const hasSeenAll = isFromLog || (isFromRestore && this.#shownBy.values().every(({ status }) => status));
     // A member that was added later replays that entry too, and may have been added after a forced start.
     if (this.origin.id || !hasSeenAll || !state.membership.get(log.memberId)) return;
     const id = createHash('sha256').update(entry).digest('hex').slice(0, 16);
