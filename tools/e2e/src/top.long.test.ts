@@ -70,7 +70,8 @@ beforeAll(async () => {
   }
   const token = String((await gateway(member.endpoint, 'auth/authenticate', { name: 'root', password: 'r' })).token);
   await watchWithoutReading(token);
-  for (let i = 0; i < 40; i++) {
+  // The watcher falls behind once its stream has queued the 2 MiB of `limits.busyStream`.
+  for (let i = 0; i < 80; i++) {
     const body = JSON.stringify({ key: base64(`jobs/${i}`), value: base64('x'.repeat(50_000)) });
     await (
       await fetch(`${member.endpoint}/v3/kv/put`, { method: 'POST', headers: { authorization: token }, body })
