@@ -8,7 +8,10 @@ import { serverProgram } from './programs/server-program.ts';
 import { call } from './scenarios/suite/gateway.ts';
 
 /** Releases whose members may run beside today's. Of older ones, `stored-formats.test.ts` opens the data. */
-const releases = [{ version: '0.4.0', commit: 'e5d5cd8a' }];
+const releases = [
+  { version: '0.4.0', commit: 'e5d5cd8a' },
+  { version: '0.5.0', commit: '19f1863f' },
+];
 
 /** Replaces a member's program while the others serve. */
 async function runAs(member: MemberProcess, program: string, cluster: Cluster, load: WriteLoad): Promise<void> {
