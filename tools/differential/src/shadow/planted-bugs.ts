@@ -36,7 +36,7 @@ if (name === 'greedy compaction') {
     return compact.call(this, revision);
   };
 } else if (name.endsWith('key')) {
-  const { Lessor } = await source('lease/src/lessor/lessor.ts');
+  const { Lessor } = await source('member/src/state/lease/lessor/lessor.ts');
   Lessor.prototype[name === 'unattached key' ? 'attach' : 'detach'] = () => {};
 } else if (name.startsWith('dropped')) {
   const { Membership } = await source('member/src/state/cluster/membership.ts');
