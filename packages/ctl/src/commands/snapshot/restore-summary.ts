@@ -20,7 +20,9 @@ export function restoreSummary(restored: RestoredMember, { member, initialCluste
     );
   }
   if (member !== undefined)
-    lines.push(`The cluster has a new id, ${hex16(restored.clusterId)}, so no member can join it on its old files.`);
+    lines.push(
+      `The cluster's id is now ${hex16(restored.clusterId)}. If this data was restored before, use a new --initial-cluster-token on all members, so that the id differs.`,
+    );
   if (setAside.length > 0) lines.push(`The old files are in ${setAside.join(' and ')}.`);
   if (member !== undefined && setAside.length === 0)
     lines.push(`There were no old files in ${restored.dataDirectory}.`);
