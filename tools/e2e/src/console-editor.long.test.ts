@@ -192,7 +192,14 @@ describe.runIf(hasBrowser)('the editor of the web console', () => {
     await using window = await openConsole(member.endpoint, 'keys?key=/typed');
     const { page, complaints } = window;
     await button(page, 'Edit').click();
-    await button(page, 'Indent').click();
+    await field(page).waitFor();
+    // The text is replaced before the browser can deliver a key, which the replacement would overwrite.
+    const linesAfterIndent = await page.evaluate(`(async () => {
+      [...document.querySelectorAll('dialog button')].find((each) => each.textContent === 'Indent').click();
+      for (let turn = 0; turn < 10; turn++) await null;
+      return document.querySelector('.text-editor').shadowRoot.querySelectorAll('.cm-line').length;
+    })()`);
+    expect(linesAfterIndent).toBe(4);
     await field(page).focus();
     await page.keyboard.press('Control+End');
     const typed = Array.from({ length: 100 }, (_, i) => i).join(' ');

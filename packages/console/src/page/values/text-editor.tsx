@@ -1,7 +1,7 @@
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { search, searchKeymap } from '@codemirror/search';
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 
 export interface TextEditorProps {
   readonly label: string;
@@ -48,7 +48,8 @@ export function TextEditor({ label, text, replacement, onInput, hasFocus }: Text
     if (hasFocus) view.focus();
     return () => view.destroy();
   }, []);
-  useEffect(() => {
+  // A plain effect runs after the next paint, and would overwrite what was typed until then.
+  useLayoutEffect(() => {
     const view = editor.current;
     if (view === undefined || replacement === undefined || replacement === replaced.current) return;
     replaced.current = replacement;
