@@ -120,3 +120,16 @@ it('clients get what the data leaves, and a little in any case', () => {
     [650, 450],
   ]);
 });
+
+it('a response that was allowed keeps its room while it is built, although it looks like data', async () => {
+  const [clock, mebibyte] = [new VirtualClock(), 1024 ** 2];
+  const sharing = new Sharing({ clock, processBytes: 512 * mebibyte });
+  sharing.leaveRoomFor(170 * mebibyte);
+  expect(sharing.shareOfResponse(180 * mebibyte)).toBeLessThan(1);
+  sharing.leaveRoomFor(350 * mebibyte);
+  expect(sharing.clients.freeBytes).toBeGreaterThan(180 * mebibyte);
+  await clock.advance(10_000);
+  expect(sharing.shareOfResponse(300 * mebibyte)).toBeGreaterThan(1);
+  sharing.leaveRoomFor(350 * mebibyte);
+  expect(sharing.clients.freeBytes).toBeLessThan(90 * mebibyte);
+});

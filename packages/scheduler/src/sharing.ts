@@ -11,6 +11,8 @@ import { setSystemTimer, UnreadResponses } from './unread-responses.ts';
 const spareShare = 0.005;
 /** What the response to a write may take, whatever other clients hold. Enough for a few of the largest values. */
 const smallResponseBytes = 16 * 1024 ** 2;
+/** How long the room for a larger one is kept, in milliseconds: longer than a write may take by default. */
+const reservedMs = 10_000;
 
 export interface SharingOptions {
   /** Without `setTimer`, the system's timers are used. */
@@ -44,10 +46,14 @@ export class Sharing {
   isShortOfMemory = false;
   /** Called whenever a response has grown by a few megabytes, and left as much garbage. */
   onGrowth: (() => void) | undefined = undefined;
+  readonly #clock: SharingOptions['clock'];
   #processBytes: number;
+  /** For the largest response to a write that was allowed lately. Nothing counts it until it is built. */
+  #reserved = { bytes: 0, untilMs: 0 };
   readonly #followers: (() => void)[] = [];
 
   constructor({ clock, processBytes = Number.POSITIVE_INFINITY }: SharingOptions) {
+    this.#clock = clock;
     this.#processBytes = processBytes;
     this.turns = new Turns(clock);
     this.turnsOfPeers = new Turns(clock);
@@ -94,7 +100,15 @@ export class Sharing {
   shareOfResponse(bytes: number): number {
     if (bytes <= smallResponseBytes) return bytes / this.responseBytesMax;
     this.unread.recount();
-    return bytes / Math.max(smallResponseBytes, Math.min(this.responseBytesMax, this.responses.freeBytes));
+    const share = bytes / Math.max(smallResponseBytes, Math.min(this.responseBytesMax, this.responses.freeBytes));
+    if (share <= 1 && bytes >= this.#reservedBytes) {
+      this.#reserved = { bytes, untilMs: this.#clock.monotonicMs() + reservedMs };
+    }
+    return share;
+  }
+
+  get #reservedBytes(): number {
+    return this.#clock.monotonicMs() < this.#reserved.untilMs ? this.#reserved.bytes : 0;
   }
 
   /** Whether watchers may take this many more bytes. They stay for long, so they leave room for requests. */
@@ -108,7 +122,7 @@ export class Sharing {
     const leastBytes = this.bytesMax(limits.clientsBesideData);
     const { clients } = this;
     // What they have been allowed to take stays theirs, or else the next small request would drop one of them.
-    const takenBytes = Math.min(clients.bytesMax, clients.bytes + spareShare * this.processBytes);
+    const takenBytes = Math.min(clients.bytesMax, clients.bytes + this.#reservedBytes + spareShare * this.processBytes);
     clients.bytesMax = Math.max(leastBytes, takenBytes, Math.min(leftBytes, this.bytesMax(limits.clients)));
   }
 
