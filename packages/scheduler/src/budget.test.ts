@@ -133,3 +133,16 @@ it('a response that was allowed keeps its room while it is built, although it lo
   sharing.leaveRoomFor(350 * mebibyte);
   expect(sharing.clients.freeBytes).toBeLessThan(90 * mebibyte);
 });
+
+it('that room admits no further write, and lasts as long for a smaller one', async () => {
+  const [clock, mebibyte] = [new VirtualClock(), 1024 ** 2];
+  const sharing = new Sharing({ clock, processBytes: 512 * mebibyte });
+  sharing.leaveRoomFor(170 * mebibyte);
+  sharing.shareOfResponse(180 * mebibyte);
+  await clock.advance(9000);
+  sharing.shareOfResponse(170 * mebibyte);
+  await clock.advance(2000);
+  sharing.leaveRoomFor(350 * mebibyte);
+  expect(sharing.clients.freeBytes).toBeGreaterThan(170 * mebibyte);
+  expect(sharing.shareOfResponse(100 * mebibyte)).toBeGreaterThan(1);
+});

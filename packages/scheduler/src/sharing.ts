@@ -14,6 +14,12 @@ const smallResponseBytes = 16 * 1024 ** 2;
 /** How long the room for a larger one is kept, in milliseconds: longer than a write may take by default. */
 const reservedMs = 10_000;
 
+/** Room for the response to a write that was allowed. Nothing counts that response until it is built. */
+interface Reservation {
+  readonly bytes: number;
+  readonly untilMs: number;
+}
+
 export interface SharingOptions {
   /** Without `setTimer`, the system's timers are used. */
   readonly clock: Pick<Clock, 'monotonicMs' | 'nextTurn'> & Partial<Pick<Clock, 'setTimer'>>;
@@ -46,10 +52,13 @@ export class Sharing {
   isShortOfMemory = false;
   /** Called whenever a response has grown by a few megabytes, and left as much garbage. */
   onGrowth: (() => void) | undefined = undefined;
+  /** Called before a write with a large response is allowed. It may call {@link leaveRoomFor}. */
+  beforeLargeResponse: ((bytes: number) => void) | undefined = undefined;
   readonly #clock: SharingOptions['clock'];
   #processBytes: number;
-  /** For the largest response to a write that was allowed lately. Nothing counts it until it is built. */
-  #reserved = { bytes: 0, untilMs: 0 };
+  #reservations: readonly Reservation[] = [];
+  /** The part of the clients' budget that is only kept for a reservation, and so is not free. */
+  #keptBytes = 0;
   readonly #followers: (() => void)[] = [];
 
   constructor({ clock, processBytes = Number.POSITIVE_INFINITY }: SharingOptions) {
@@ -99,16 +108,22 @@ export class Sharing {
   /** The share of the free memory that the response to a write would take. Above 1, the write is to be refused. */
   shareOfResponse(bytes: number): number {
     if (bytes <= smallResponseBytes) return bytes / this.responseBytesMax;
-    this.unread.recount();
-    const share = bytes / Math.max(smallResponseBytes, Math.min(this.responseBytesMax, this.responses.freeBytes));
-    if (share <= 1 && bytes >= this.#reservedBytes) {
-      this.#reserved = { bytes, untilMs: this.#clock.monotonicMs() + reservedMs };
-    }
+    if (this.#shareOfFree(bytes) <= 1) this.beforeLargeResponse?.(bytes);
+    const share = this.#shareOfFree(bytes);
+    if (share > 1) return share;
+    this.#reservations = [...this.#validReservations(), { bytes, untilMs: this.#clock.monotonicMs() + reservedMs }];
     return share;
   }
 
-  get #reservedBytes(): number {
-    return this.#clock.monotonicMs() < this.#reserved.untilMs ? this.#reserved.bytes : 0;
+  #shareOfFree(bytes: number): number {
+    const { clients, responses } = this;
+    this.unread.recount();
+    const freeBytes = Math.min(this.responseBytesMax, responses.freeBytes, clients.freeBytes - this.#keptBytes);
+    return bytes / Math.max(smallResponseBytes, freeBytes);
+  }
+
+  #validReservations(): Reservation[] {
+    return this.#reservations.filter(({ untilMs }) => this.#clock.monotonicMs() < untilMs);
   }
 
   /** Whether watchers may take this many more bytes. They stay for long, so they leave room for requests. */
@@ -122,8 +137,13 @@ export class Sharing {
     const leastBytes = this.bytesMax(limits.clientsBesideData);
     const { clients } = this;
     // What they have been allowed to take stays theirs, or else the next small request would drop one of them.
-    const takenBytes = Math.min(clients.bytesMax, clients.bytes + this.#reservedBytes + spareShare * this.processBytes);
-    clients.bytesMax = Math.max(leastBytes, takenBytes, Math.min(leftBytes, this.bytesMax(limits.clients)));
+    const takenBytes = (more: number) =>
+      Math.min(clients.bytesMax, clients.bytes + more + spareShare * this.processBytes);
+    const bytesMax = Math.max(leastBytes, takenBytes(0), Math.min(leftBytes, this.bytesMax(limits.clients)));
+    // Writes are applied in turn, so one response is built at a time.
+    const reservedBytes = Math.max(0, ...this.#validReservations().map(({ bytes }) => bytes));
+    this.#keptBytes = Math.max(0, takenBytes(reservedBytes) - bytesMax);
+    clients.bytesMax = bytesMax + this.#keptBytes;
   }
 
   /** The bytes that a limit allows in this process at present. To keep the figure, use {@link follow}. */

@@ -109,3 +109,15 @@ it('a member that can open no more files, and so cannot measure its memory, goes
   new MemoryWatch({ sharing, logger: silentLogger, clock: new VirtualClock(), measure }).look();
   expect(sharing.isShortOfMemory).toBe(false);
 });
+
+it.each([
+  ['is refused if the data leaves too little', { buffers: 400 }, false, ['collected']],
+  ['is allowed if only garbage was in its way', { buffers: 100, garbage: 300 }, true, ['collected']],
+  ['costs no collection if there is room', { buffers: 100 }, true, []],
+])('a write with a large response, before memory was ever tight, %s', (_, use, isAllowed, expected) => {
+  const { lines, sharing, watch } = watchOf({ resident: 990, heap: 100, ...use });
+  watch.start();
+  const share = sharing.shareOfResponse(400 * mebibyte);
+  watch.stop();
+  expect([share <= 1, lines]).toEqual([isAllowed, expected]);
+});

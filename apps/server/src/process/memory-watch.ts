@@ -111,11 +111,21 @@ export class MemoryWatch {
     };
     lookAfter(periodMsMin);
     this.#sharing.onGrowth = () => lookAfter(this.look());
+    this.#sharing.beforeLargeResponse = (bytes) => this.#checkRoomFor(bytes);
   }
 
   stop(): void {
     clearTimeout(this.#timer);
     this.#sharing.onGrowth = undefined;
+    this.#sharing.beforeLargeResponse = undefined;
+  }
+
+  /** Until memory is tight, the clients' budget ignores the data. But nothing can stop a write once it is allowed. */
+  #checkRoomFor(bytes: number): void {
+    const use = this.#measured();
+    if (use === undefined || usedBytes(use) + bytes <= this.#sharing.processBytes * fullShare) return;
+    this.#collect();
+    this.#judge();
   }
 
   /** What the data may still take before writes are refused, in bytes. Garbage counts as data. */
