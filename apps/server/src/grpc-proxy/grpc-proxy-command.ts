@@ -2,6 +2,7 @@ import { hostname } from 'node:os';
 import { HealthService, toEtcdError } from '@quorate/grpc-server';
 import { ClientVersions, etcdGate } from '@quorate/grpc-server/etcd';
 import type { HttpOrigin } from '@quorate/grpc-server/http';
+import { systemClock } from '@quorate/http2';
 import { NodeClock } from '@quorate/node-ports';
 import { Sharing } from '@quorate/scheduler';
 import { ClientListeners } from '../compose/client-listeners.ts';
@@ -94,6 +95,7 @@ async function startProxy(values: ProxyValues, log: RootLogger): Promise<Running
   const isRegistered = values['resolver-prefix'] !== '';
   const prefix = isRegistered ? Buffer.from(`${values.namespace}${values['resolver-prefix']}/`) : undefined;
   const methods = new ProxyMethods({
+    clock: systemClock,
     upstream,
     view,
     space,

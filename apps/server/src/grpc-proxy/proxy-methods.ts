@@ -1,6 +1,7 @@
 import { type KeySpace, onlyReads } from '@quorate/client-core';
 import { type AnyMethod, type Call, streaming, unary } from '@quorate/grpc-server';
 import { EventsEncoder, keepAliveStreams, WatchMeasures, WatchStream } from '@quorate/grpc-server/etcd';
+import type { Http2Clock } from '@quorate/http2';
 import { type MethodDescriptor, methods, services } from '@quorate/protocol';
 import { limits, type Sharing } from '@quorate/scheduler';
 import { callerOf, type Upstream } from '../upstream/upstream.ts';
@@ -19,6 +20,7 @@ import { SharedWatches } from './watch/shared-watches.ts';
 
 export interface ProxyMethodsOptions {
   readonly upstream: Upstream;
+  readonly clock: Http2Clock;
   readonly view: ClusterView;
   readonly space: KeySpace | undefined;
   /** Answers MemberList; if undefined, the members answer it. */
@@ -139,7 +141,8 @@ export class ProxyMethods {
   #watch(): AnyMethod {
     const events = new EventsEncoder();
     // The members report progress themselves, and send large events in one piece.
-    const options = { maxTxnOps: 0, maxRequestBytes: 1_572_864, watchProgressIntervalMs: Number.POSITIVE_INFINITY };
+    const limits = { maxTxnOps: 0, maxRequestBytes: 1_572_864, watchProgressIntervalMs: Number.POSITIVE_INFINITY };
+    const options = { ...limits, clock: this.#options.clock };
     return streaming(
       Watch,
       (call) =>

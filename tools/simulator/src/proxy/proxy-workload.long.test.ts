@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { simulate } from '../run/simulate.ts';
 
 const settings = { workload: 'proxy' } as const;
@@ -21,4 +21,10 @@ it('a run with the proxy is the same each time', { timeout: 300_000 }, async () 
   expect(first.some((line) => line.includes('hears of watch'))).toBe(true);
   expect(second.find((line, at) => line !== first[at])).toBeUndefined();
   expect(second).toHaveLength(first.length);
+});
+
+it('a run with the proxy sets no real timer', { timeout: 300_000 }, async () => {
+  using setTimeout = vi.spyOn(globalThis, 'setTimeout');
+  await simulate({ seed: 1, settings });
+  expect(setTimeout).not.toHaveBeenCalled();
 });

@@ -108,6 +108,7 @@ export class SimulatedProxy {
     const methods = new ProxyMethods({
       ...flags,
       upstream: members.upstream,
+      clock,
       view,
       space,
       sharing,
