@@ -10,7 +10,7 @@ import { call } from './scenarios/suite/gateway.ts';
 /** Releases whose members may run beside today's. Of older ones, `stored-formats.test.ts` opens the data. */
 const releases = [
   { version: '0.4.0', commit: 'e5d5cd8a' },
-  { version: '0.5.0', commit: '35f4552d' },
+  { version: '0.5.0', commit: 'f29cf07e' },
 ];
 
 /** Replaces a member's program while the others serve. */
